@@ -5,73 +5,97 @@ internal import Syntax
 extension Description {
   /// Adds the statements of the keys beside a cluster, except those that the cluster overrides.
   mutating func inherit(_ outer: Description) {
-    var overridden: [Span] = []
-    func kept<Statement>(
-      _ statements: [Statement], at span: (Statement) -> [Span],
-      unless isOverridden: (Statement) -> Bool
-    ) -> [Statement] {
-      overridden += statements.filter(isOverridden).flatMap(span)
-      return statements.filter { !isOverridden($0) }
-    }
-    let own = self
-    var roles = Set(lists.filter { !$0.isGuess }.map(\.role) + countsPerDomain.map(\.role))
-    // The default members belong to the default topology.
-    if let topology = topologies.first?.value,
-      topology != outer.topologies.first?.value ?? .external
-    {
-      roles.insert(.members)
-    }
-    if spec["loadBalancers"]?.kind == .sequence { roles.insert(.balancers) }
-    versions += kept(outer.versions, at: { [$0.span] }, unless: { _ in !own.versions.isEmpty })
-    endpoints += kept(outer.endpoints, at: { [$0.span] }, unless: { _ in !own.endpoints.isEmpty })
-    topologies += kept(
-      outer.topologies, at: { [$0.span] }, unless: { _ in !own.topologies.isEmpty })
-    goals += kept(outer.goals, at: { [$0.span] }, unless: { _ in !own.goals.isEmpty })
-    witnesses += kept(outer.witnesses, at: { [$0.span] }, unless: { _ in !own.witnesses.isEmpty })
-    lists += kept(
-      outer.lists, at: \.text,
-      unless: { list in
-        roles.contains(list.role) && !list.isGuess
-          || own.lists.contains { $0.key == list.key && $0.role == list.role }
-      })
-    endpointLists += kept(
-      outer.endpointLists, at: \.list.text, unless: { _ in !own.endpointLists.isEmpty })
-    countsPerDomain += kept(
-      outer.countsPerDomain, at: { [$0.count.span] }, unless: { roles.contains($0.role) })
-    spreads += kept(
-      outer.spreads, at: { [$0.node.span] },
-      unless: { spread in
-        own.spreads.contains { $0.level == spread.level && $0.role == spread.role }
-      })
-    settings += kept(
-      outer.settings, at: { [$0.flag.entrySpan] },
-      unless: { setting in
-        own.settings.contains {
-          $0.flag.name == setting.flag.name && $0.machine == nil
-            && [nil, setting.component].contains($0.component)
-        }
-      })
+    let ownRoles = rolesOverriding(outer)
+    var overridden = inheritStatements(of: outer, ownRoles: ownRoles)
     overridden += spec.inherit(
-      outer.spec, except: roles.contains(.balancers) ? ["loadBalancers"] : [])
+      outer.spec, except: ownRoles.contains(.balancers) ? ["loadBalancers"] : [])
+
     balancer = balancer.completed(by: outer.balancer)
     overridden += Set(outer.balancer.spans).subtracting(balancer.spans)
-    endpointPolicy = endpointPolicy ?? outer.endpointPolicy
-    overridden += [unavailability.flatMap { _ in outer.unavailability?.span }].compactMap(\.self)
+
+    if unavailability != nil, let shared = outer.unavailability { overridden.append(shared.span) }
     unavailability = unavailability ?? outer.unavailability
+    endpointPolicy = endpointPolicy ?? outer.endpointPolicy
     tool = tool ?? outer.tool
     workers = workers ?? outer.workers
     if header.isEmpty { header = outer.header }
     namesKubernetes = namesKubernetes || outer.namesKubernetes
     entries += outer.entries
-    inert += outer.inert + overridden + outer.names.map(\.span)
     marks += outer.marks
     networks += outer.networks
-    guesses += outer.guesses.filter { guess in !overridden.contains { $0.overlaps(guess.span) } }
     problems += outer.problems
+
+    // An overridden default counts as read, and any guess about it no longer applies.
+    inert += outer.inert + overridden + outer.names.map(\.span)
+    guesses += outer.guesses.filter { guess in !overridden.contains { $0.overlaps(guess.span) } }
+  }
+
+  /// Returns the roles for which the cluster does not use the default machines.
+  private func rolesOverriding(_ outer: Description) -> Set<MachineEdit.List> {
+    var roles = Set(lists.filter { !$0.isGuess }.map(\.role) + countsPerDomain.map(\.role))
+    if spec["loadBalancers"]?.kind == .sequence { roles.insert(.balancers) }
+
+    // The default members belong to the default topology.
+    let defaultTopology = outer.topologies.first?.value ?? .external
+    if let topology = topologies.first?.value, topology != defaultTopology {
+      roles.insert(.members)
+    }
+    return roles
+  }
+
+  /// Appends the statements of `outer` that the cluster does not override, and returns the text of the rest.
+  private mutating func inheritStatements(of outer: Description, ownRoles: Set<MachineEdit.List>)
+    -> [Span]
+  {
+    var overridden: [Span] = []
+    func inherit<Statement>(
+      _ statements: WritableKeyPath<Description, [Statement]>, spans: (Statement) -> [Span],
+      unless isOverridden: (Statement) -> Bool
+    ) {
+      for statement in outer[keyPath: statements] {
+        if isOverridden(statement) {
+          overridden += spans(statement)
+        } else {
+          self[keyPath: statements].append(statement)
+        }
+      }
+    }
+
+    // The copy has only the cluster's own statements, while `self` gains the inherited ones.
+    let cluster = self
+    inherit(\.versions, spans: { [$0.span] }, unless: { _ in !cluster.versions.isEmpty })
+    inherit(\.endpoints, spans: { [$0.span] }, unless: { _ in !cluster.endpoints.isEmpty })
+    inherit(\.topologies, spans: { [$0.span] }, unless: { _ in !cluster.topologies.isEmpty })
+    inherit(\.goals, spans: { [$0.span] }, unless: { _ in !cluster.goals.isEmpty })
+    inherit(\.witnesses, spans: { [$0.span] }, unless: { _ in !cluster.witnesses.isEmpty })
+    inherit(\.lists, spans: \.spans, unless: { cluster.overrides(list: $0, ownRoles: ownRoles) })
+    inherit(\.endpointLists, spans: \.list.spans, unless: { _ in !cluster.endpointLists.isEmpty })
+    inherit(\.countsPerDomain, spans: { [$0.count.span] }, unless: { ownRoles.contains($0.role) })
+    inherit(\.spreads, spans: { [$0.node.span] }, unless: cluster.overrides(spread:))
+    inherit(\.settings, spans: { [$0.flag.entrySpan] }, unless: cluster.overrides(setting:))
+    return overridden
+  }
+
+  /// Returns whether the cluster replaces a default list: by its stated role, or under the same key.
+  private func overrides(list: MachineList, ownRoles: Set<MachineEdit.List>) -> Bool {
+    if ownRoles.contains(list.role), !list.isGuess { return true }
+    return lists.contains { $0.key == list.key && $0.role == list.role }
+  }
+
+  private func overrides(spread: Spread) -> Bool {
+    spreads.contains { $0.level == spread.level && $0.role == spread.role }
+  }
+
+  /// Returns whether the cluster sets the same flag on all machines, for the same component or in general.
+  private func overrides(setting: Setting) -> Bool {
+    settings.contains {
+      $0.flag.name == setting.flag.name && $0.machine == nil
+        && ($0.component == nil || $0.component == setting.component)
+    }
   }
 }
 
 extension Description.MachineList {
-  /// The values that make up the list.
-  fileprivate var text: [Span] { machines.flatMap(\.origins).map(\.container.span).uniqued }
+  /// The locations of the values that make up the list.
+  fileprivate var spans: [Span] { machines.flatMap(\.origins).map(\.container.span).uniqued }
 }

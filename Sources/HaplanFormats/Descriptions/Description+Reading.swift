@@ -10,14 +10,16 @@ extension Description {
     _ root: DataNode, entries: [DescriptionReader.Entry]? = nil, entering wrapper: DataNode? = nil,
     inheritsStatements: Bool = false, in input: FormatInput
   ) -> Description {
+    // A mapping that is a valid spec as a whole has no free-form keys to read.
     if entries == nil, !inheritsStatements, let spec = SpecKeys(whole: root) {
       var description = Description(root: root)
       description.spec = spec
-      description.names = [root.located("name")].compactMap(\.self)
+      if let name = root.located("name") { description.names = [name] }
       description.isPlainSpec = description.hasIdentityOfSpec
       return description
     }
 
+    // Take the valid spec keys, and read the other keys to see whether they add anything.
     let mapping = RecoveredMapping(root, entries: entries, wrapper: wrapper, in: input)
     let strict = mapping.specKeys(isInDescription: false)
     var description = mapping.description(besides: strict)
@@ -26,6 +28,8 @@ extension Description {
       && !description.addsToSpec
     if description.isPlainSpec || strict.sections == nil { return description }
 
+    // The mapping mixes both notations. Select the spec keys for that case, and read the other keys again
+    // only if the selection changes which ones to skip.
     let lenient = mapping.specKeys(isInDescription: true)
     guard lenient.hiddenKeys == strict.hiddenKeys else {
       return mapping.description(besides: lenient)
@@ -45,7 +49,9 @@ extension Description {
   private var addsToSpec: Bool {
     let text = spec.text
     var spans = (versions + endpoints).map(\.span) + settings.map(\.flag.nameSpan) + balancer.spans
-    spans += [endpointPolicy?.span].compactMap(\.self) + problems.compactMap(\.span)
+    if let endpointPolicy { spans.append(endpointPolicy.span) }
+    spans += problems.compactMap(\.span)
+
     let dropsBalancer = guesses.contains { if case .ingressOnly = $0.value { true } else { false } }
     return dropsBalancer || !spans.allSatisfy(text.covers)
       || describes(MachineEdit.List.allCases, beyond: text)
@@ -56,18 +62,22 @@ extension Description {
     guard endpointLists.isEmpty, spreads.isEmpty, countsPerDomain.isEmpty, witnesses.isEmpty else {
       return true
     }
-    let own = lists.filter { roles.contains($0.role) }
-    var spans = topologies.map(\.span) + own.map(\.span) + places.map(\.domain.span)
-    for machine in own.flatMap(\.machines) {
+
+    let listsOfRoles = lists.filter { roles.contains($0.role) }
+    var spans = topologies.map(\.span) + listsOfRoles.map(\.span) + places.map(\.domain.span)
+    for machine in listsOfRoles.flatMap(\.machines) {
       spans += machine.evidence + machine.domains.map(\.span) + machine.balancer.spans
-      spans += [machine.name, machine.address, machine.status?.text].compactMap(\.?.span)
-      spans += [machine.isLearner?.span, machine.lacksEtcd].compactMap(\.self)
+      if let name = machine.name { spans.append(name.span) }
+      if let address = machine.address { spans.append(address.span) }
+      if let status = machine.status { spans.append(status.text.span) }
+      if let isLearner = machine.isLearner { spans.append(isLearner.span) }
+      if let lacksEtcd = machine.lacksEtcd { spans.append(lacksEtcd) }
     }
     return !spans.allSatisfy(text.covers)
   }
 }
 
-/// A mapping whose slips are corrected, including those under a key that holds the cluster.
+/// A mapping whose misspelled or misplaced spec keys are corrected, also under a key that holds the cluster.
 private struct RecoveredMapping {
   private let root: DataNode
   private let wrapper: DataNode?
@@ -88,25 +98,30 @@ private struct RecoveredMapping {
     entries = shared ?? Array(root.entries)
     guard root.kind == .mapping else { return }
 
+    // Text that has a meaning as it is written must not be corrected. Finding it takes a full reading.
     let asWritten = self
     lazy var understood = asWritten.understoodText
-    let own = body == root ? root.replacingEntries(entries) : body
-    let recovery = SpecRecovery(own) { understood.overlaps($0) }
-    holders = [(recovery, shared == nil)]
+    let isWholeCluster = shared == nil
+
+    // Correct the top level, or the `spec` section if there is one.
+    let topLevel = body == root ? root.replacingEntries(entries) : body
+    let recovery = SpecRecovery(topLevel) { understood.overlaps($0) }
+    holders = [(recovery, takesMachines: isWholeCluster)]
     if body != root {
       replace(body, by: recovery.root)
-    } else if recovery.root != own {
+    } else if recovery.root != topLevel {
       entries = Array(recovery.root.entries)
     }
 
+    // Correct the sections that may have spec keys too.
     let defaults = body["defaults"]
-    for holder in [wrapper, body["cluster"], defaults].compactMap(\.self).uniqued(by: \.span)
-    where holder.kind == .mapping {
-      let inner = SpecRecovery(holder) { understood.overlaps($0) }
-      holders.append((inner, shared == nil && holder != defaults))
-      replace(holder, by: inner.root)
+    let sections = [wrapper, body["cluster"], defaults].compactMap(\.self).uniqued(by: \.span)
+    for section in sections where section.kind == .mapping {
+      let inner = SpecRecovery(section) { understood.overlaps($0) }
+      holders.append((inner, takesMachines: isWholeCluster && section != defaults))
+      replace(section, by: inner.root)
     }
-    if shared == nil { body = recovery.root }
+    if isWholeCluster { body = recovery.root }
   }
 
   private mutating func replace(_ old: DataNode, by new: DataNode) {
@@ -124,19 +139,22 @@ private struct RecoveredMapping {
     return TextRanges(cluster.usedText(of: cluster.fragment(FactReader(input, isRunnable: false))))
   }
 
+  /// Returns the valid spec keys of the top level, completed by those of sections such as `cluster`.
   func specKeys(isInDescription: Bool) -> SpecKeys {
     let all = holders.map {
       SpecKeys($0.recovery, takesMachines: $0.takesMachines, isInDescription: isInDescription)
     }
-    return all.dropFirst().reduce(into: all.first ?? SpecKeys()) { keys, inner in
-      // Below `cluster`, a key such as `profile` may be the user's own.
-      var inner = inner
+
+    var keys = all.first ?? SpecKeys()
+    for var inner in all.dropFirst() {
+      // Below `cluster`, an invalid key such as `profile` may be the user's own, and so gets no warning.
       if !inner.statesNodes { inner.rejected.removeAll { !$0.isRequirement } }
       keys.inherit(inner, except: ["name"])
     }
+    return keys
   }
 
-  /// Reads the keys that the spec leaves.
+  /// Reads the mapping as a free-form description, without the keys that only the spec's reader handles.
   func description(besides spec: SpecKeys) -> Description {
     let header = root["apiVersion"]
     let statements = entries.filter {
@@ -147,6 +165,8 @@ private struct RecoveredMapping {
       FactReader(input, isRunnable: false))
     description.spec = spec
     description.header = header?.text ?? ""
+
+    // The spec's reader handles `requirements`, so those goals would count twice.
     let required = TextRanges(spec["requirements"]?.scalarSpans ?? [])
     description.goals.removeAll { required.covers($0.span) }
 

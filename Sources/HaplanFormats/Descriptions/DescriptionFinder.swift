@@ -18,32 +18,46 @@ package struct DescriptionFinder {
 
   package init(_ input: FormatInput, documents: [DataNode]) {
     self.input = input
-    var plain: [Description] = []
-    var strays: [Entry] = []
+    // Each object with a header is a group by itself. All other documents form one group.
+    var headerless: [Description] = []
+    var strayEntries: [Entry] = []
+    let isSingleDocument = input.documents.documents.count == 1
     for root in documents where !HaplanFormat.isSpec(root) {
-      if input.serverListUse == nil, let list = root.bareList, Self.hasRoles(list),
-        let servers = Description(list: list, in: input, for: .check), servers.hasRoleColumn
-      {
-        plain.append(servers)
+      if let servers = serverListWithRoles(in: root) {
+        headerless.append(servers)
         continue
       }
-      let found =
+
+      let descriptions =
         root.kind == .mapping ? clusters(in: root) : read(Self.children(of: root), inheriting: nil)
-      if root["apiVersion"] != nil || root["kind"] != nil {
-        groups.append(found.flatMap(\.separatedByCluster))
-      } else if input.documents.documents.count == 1
-        || found.contains(where: { $0.statesNodes || $0.statesEtcd || $0.isPlainSpec })
-      {
-        plain += found
+      let hasHeader = root["apiVersion"] != nil || root["kind"] != nil
+      if hasHeader {
+        groups.append(descriptions.flatMap(\.separatedByCluster))
+      } else if isSingleDocument || descriptions.contains(where: Self.statesCluster) {
+        headerless += descriptions
       } else {
-        strays += root.entries
+        strayEntries += root.entries
       }
     }
+
     // A document without a cluster of its own is reported as unread.
-    if !plain.isEmpty { plain[0].entries += strays }
-    groups.append(plain.flatMap(\.separatedByCluster))
+    if !headerless.isEmpty { headerless[0].entries += strayEntries }
+    groups.append(headerless.flatMap(\.separatedByCluster))
   }
 
+  private static func statesCluster(_ description: Description) -> Bool {
+    description.statesNodes || description.statesEtcd || description.isPlainSpec
+  }
+
+  /// Reads a document that is only a list such as `[{name: m1, role: master}]`.
+  private func serverListWithRoles(in root: DataNode) -> Description? {
+    guard input.serverListUse == nil, let list = root.bareList, Self.hasRoles(list),
+      let servers = Description(list: list, in: input, for: .check), servers.hasRoleColumn
+    else { return nil }
+    return servers
+  }
+
+  /// Returns whether an item has a role field. An Ansible play, with `tasks` or `hosts`, does not count.
   private static func hasRoles(_ list: DataNode) -> Bool {
     list.children.contains { row in
       row["tasks"] == nil && row["hosts"] == nil
@@ -61,9 +75,11 @@ package struct DescriptionFinder {
 
   // MARK: Several clusters
 
+  /// Returns the mappings among the items or the values of a node. A value is named by its key.
   private static func children(of node: DataNode) -> [Candidate] {
-    let all: [Candidate] = node.children.map { (nil, $0) } + node.entries.map { ($0, $1) }
-    return all.filter { $0.mapping.kind == .mapping }
+    let items: [Candidate] = node.children.map { (name: nil, mapping: $0) }
+    let values: [Candidate] = node.entries.map { (name: $0.key, mapping: $0.value) }
+    return (items + values).filter { $0.mapping.kind == .mapping }
   }
 
   private static func holdsDefaults(_ key: DataNode?) -> Bool {
@@ -83,31 +99,32 @@ package struct DescriptionFinder {
     // A YAML anchor, as in `common: &base`, marks a template.
     let hasAnchorOrTag = candidate.mapping.span != candidate.mapping.bodySpan
     guard !hasAnchorOrTag else { return false }
-    let content = description(of: candidate.mapping)
+    let content = readAsOneCluster(candidate.mapping)
     guard content.statesNodes else { return false }
 
     let otherClusters = siblings.filter { !Self.holdsDefaults($0.name) }
-      .map { description(of: $0.mapping) }.filter(\.hasStatements)
+      .map { readAsOneCluster($0.mapping) }.filter(\.hasStatements)
     guard !otherClusters.isEmpty, otherClusters.allSatisfy(\.statesNodes) else { return false }
 
     // Defaults would not name specific hosts.
-    let namesHosts = content.lists.contains { $0.role == .nodes && $0.machines.first?.label != nil }
+    let namesHosts = content.lists.contains { $0.role == .nodes && $0.namesMachines }
     let isEtcdInherited = content.statesEtcd && !otherClusters.allSatisfy(\.statesEtcd)
     return namesHosts || !isEtcdInherited
   }
 
   /// Returns whether a key may be the name of a cluster, as `prod` and `infra` may.
   private static func mayNameCluster(_ key: DataNode) -> Bool {
-    guard let terms = KeyTerms(key.text) else { return !holdsDefaults(key) }
-    return !holdsDefaults(key) && terms.subject == nil && terms.level == nil
-      && !terms.has(.machines) && !terms.has(.layout)
+    guard !holdsDefaults(key) else { return false }
+    guard let terms = KeyTerms(key.text) else { return true }
+    return terms.subject == nil && terms.level == nil && !terms.has(.machines)
+      && !terms.has(.layout)
   }
 
   /// Returns the clusters of a document. They are in a collection (`clusters: [...]`) or under their own
   /// names (`prod: {...}`), or else the whole document is one cluster.
   private mutating func clusters(in root: DataNode) -> [Description] {
     // Read the document as one cluster first. A spec, haplan's own strict format, describes only one.
-    let whole = description(of: root)
+    let whole = readAsOneCluster(root)
     if whole.isSpecWithoutExtraKeys { return [whole] }
 
     let candidates = entriesThatMayHoldClusters(in: root, whole: whole)
@@ -144,8 +161,8 @@ package struct DescriptionFinder {
 
     let clusterSpans = Set(candidates.map(\.mapping.span) + collections.map(\.value.span))
     let entries = Array(root.entries) + collections.flatMap(\.value.entries)
-    var inherited = description(
-      of: root, entries: entries.filter { !clusterSpans.contains($0.value.span) })
+    var inherited = readSharedEntries(
+      entries.filter { !clusterSpans.contains($0.value.span) }, of: root)
     // An item that is not a mapping is kept, so that it is reported as unread.
     inherited.entries += collections.flatMap { list in
       list.value.children.filter { $0.kind != .mapping }.map { (list.key, $0) }
@@ -158,7 +175,7 @@ package struct DescriptionFinder {
     -> [Description]?
   {
     let defaults = root.entries.filter { Self.holdsDefaults($0.key) }.map {
-      description(of: $0.value)
+      readAsOneCluster($0.value)
     }
     let named = clusterSections(among: candidates, defaults: defaults, whole: whole)
 
@@ -175,17 +192,16 @@ package struct DescriptionFinder {
     // If the top level has nodes, it is the cluster, and the sections are its parts.
     let clusterSpans = Set(named.map(\.entry.value.span))
     let sharedEntries = root.entries.filter { !clusterSpans.contains($0.value.span) }
-    let topLevel = description(
-      of: root, entries: sharedEntries.filter { !Self.holdsDefaults($0.key) })
+    let topLevel = readSharedEntries(sharedEntries.filter { !Self.holdsDefaults($0.key) }, of: root)
     guard !topLevel.statesNodes else { return nil }
 
     // A lone section, as in `{prod: {masters: 3}, etcd: stacked}`, forms one cluster with the keys beside it.
     if named.count == 1, !named[0].content.isCompleteSpec, defaults.isEmpty {
-      return [description(of: root, entering: named[0].entry.value)]
+      return [Description.read(root, entering: named[0].entry.value, in: input)]
     }
     return read(
       named.map { ($0.entry.key, $0.entry.value) },
-      inheriting: description(of: root, entries: sharedEntries))
+      inheriting: readSharedEntries(sharedEntries, of: root))
   }
 
   /// Returns the entries whose values may each be a cluster.
@@ -195,7 +211,7 @@ package struct DescriptionFinder {
     -> [(entry: Entry, content: Description)]
   {
     let sections = candidates.filter { $0.value.kind == .mapping }.map {
-      (entry: $0, content: description(of: $0.value))
+      (entry: $0, content: readAsOneCluster($0.value))
     }
     // A fleet has three or more clusters, or defaults for their etcd.
     let isFleet =
@@ -221,7 +237,7 @@ package struct DescriptionFinder {
     let children = Self.children(of: entry.value)
     if ["clusters", "environments", "envs"].contains(where: key.hasSuffix) {
       let hasStatements = children.contains {
-        description(of: $0.mapping).hasStatements || $0.mapping["controlPlane"] != nil
+        readAsOneCluster($0.mapping).hasStatements || $0.mapping["controlPlane"] != nil
       }
       let inheritsNodes = whole.statesNodes && key == "clusters" && !children.isEmpty
       return hasStatements || inheritsNodes
@@ -237,10 +253,11 @@ package struct DescriptionFinder {
     // A known key, such as `masters`, is not the name of a cluster.
     if let name = candidate.name, KeyTerms(name.text) != nil { return false }
 
-    let cluster = description(of: candidate.mapping)
+    let cluster = readAsOneCluster(candidate.mapping)
     return cluster.isCompleteSpec || (cluster.statesNodes && !cluster.topologies.isEmpty)
   }
 
+  /// Reads each candidate as a cluster, up to the limit, and completes it with the inherited statements.
   private mutating func read(_ candidates: [Candidate], inheriting inherited: Description?)
     -> [Description]
   {
@@ -256,11 +273,12 @@ package struct DescriptionFinder {
     }
   }
 
-  private func description(
-    of root: DataNode, entries: [Entry]? = nil, entering wrapper: DataNode? = nil
-  )
-    -> Description
-  {
-    Description.read(root, entries: entries, entering: wrapper, in: input)
+  private func readAsOneCluster(_ mapping: DataNode) -> Description {
+    Description.read(mapping, in: input)
+  }
+
+  /// Reads the entries of a document that are outside its clusters, and that they all inherit.
+  private func readSharedEntries(_ entries: [Entry], of root: DataNode) -> Description {
+    Description.read(root, entries: entries, in: input)
   }
 }

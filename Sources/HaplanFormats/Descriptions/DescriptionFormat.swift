@@ -25,10 +25,10 @@ package enum DescriptionFormat: Format {
   package static let traits: [ReaderTrait] = [.readsSpecs]
 
   package static func detect(_ input: FormatInput) -> Detection {
+    if input.isPage || (!input.isData && input.looksLikeScript) { return .none }
+    if input.file.name.hasSubstring("tfvars") { return .none }
     // haplan's own reports, which have a `formatVersion`, list clusters too.
-    input.isPage || !input.isData && input.looksLikeScript || input.file.name.hasSubstring("tfvars")
-      || input.outline.has(key: "formatVersion")
-      ? .none : .possible
+    return input.outline.has(key: "formatVersion") ? .none : .possible
   }
 
   /// A description competes with the other formats for its file, so the catalog has to decide.
@@ -64,15 +64,18 @@ package enum DescriptionFormat: Format {
     }
   }
 
-  /// Returns whether a description in another tool's file could count. It would need a certain claim or
-  /// machines listed by role, and so one of these words or keys.
+  /// Returns whether a file that belongs to another tool, such as Helm, is worth reading as a description.
+  /// Only conclusive evidence or machines listed by role override the owner, and both need one of these
+  /// words or keys.
   package static func mayOverrideOwner(_ input: FormatInput) -> Bool {
     if input.matches(stacked) || input.contains(oneOf: "haplan", "etcd-servers") { return true }
 
     return hasKey(in: input) { key, _ in
       let roles = KeyTerms(key)?.subjects.compactMap { MachineEdit.List($0) } ?? []
-      return key == "nodes" || roles.contains { $0 != .balancers }
-        || KeyTerms.correctedControlPlaneKey(key) != nil || Spelling.isWithin(1, key, "etcd")
+      if key == "nodes" || roles.contains(.nodes) || roles.contains(.members) { return true }
+
+      // The key may also be a misspelling of `controlPlane` or `etcd`.
+      return KeyTerms.correctedControlPlaneKey(key) != nil || Spelling.isWithin(1, key, "etcd")
     }
   }
 
@@ -81,41 +84,44 @@ package enum DescriptionFormat: Format {
   private static func hasKey(in input: FormatInput, where test: (String, Bool) -> Bool) -> Bool {
     var tested: [Bool: Set<String>] = [:]
     func passes(_ key: String, isMapping: Bool) -> Bool {
-      tested[isMapping, default: []].insert(key).inserted && test(key, isMapping)
+      let isNew = tested[isMapping, default: []].insert(key).inserted
+      return isNew && test(key, isMapping)
     }
+
     func search(_ node: DataNode, depth: Int) -> Bool {
       guard depth < maxDepth else { return true }
       guard !node.isAlias else { return false }
       return node.children.contains { search($0, depth: depth + 1) }
-        || node.writtenEntries.contains {
-          passes($0.text, isMapping: $1.kind == .mapping) || search($1, depth: depth + 1)
+        || node.writtenEntries.contains { key, value in
+          passes(key.text, isMapping: value.kind == .mapping) || search(value, depth: depth + 1)
         }
     }
     return input.documents.documents.contains { search($0.root, depth: 0) }
   }
 
-  /// Returns whether a file is small. Comments do not count, and a reader sees each as `#` and blanks.
+  /// Returns whether a file has at most 4 KiB of content, not counting whitespace and comments.
   private static func isSmall(_ input: FormatInput) -> Bool {
     let limit = 4096
     if input.file.bytes.count < limit { return true }
 
+    // The text of each comment has already been replaced with spaces, which leaves only its `#`.
     let content = input.file.bytes.lazy.filter { !$0.isWhitespace && $0 != UInt8(ascii: "#") }
     return content.dropFirst(limit).isEmpty
   }
 
-  /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
-  /// that none of the signature's words is left.
+  /// Returns whether a small file has a top-level key such as `mastrs` or `contolPlane`. The signature's
+  /// search for exact words would miss that file.
   package static func hasMisspelledRole(_ input: FormatInput) -> Bool {
     guard input.isData, !input.contains("apiVersion") else { return false }
     guard input.outline.contains(where: \.hasKeys), isSmall(input) else { return false }
 
-    return input.outline.documents.contains { document in
-      document.keys.contains { key in
-        KeyTerms.correctedControlPlaneKey(key) != nil
-          || KeyTerms.words(of: key).contains { word in
-            ["master", "masters"].contains { Spelling.isWithin(1, word.inLowercase, $0) }
-          }
-      }
+    return input.outline.documents.contains { $0.keys.contains(where: resemblesKeyOfNodes) }
+  }
+
+  private static func resemblesKeyOfNodes(_ key: String) -> Bool {
+    if KeyTerms.correctedControlPlaneKey(key) != nil { return true }
+    return KeyTerms.words(of: key).contains { word in
+      ["master", "masters"].contains { Spelling.isWithin(1, word.inLowercase, $0) }
     }
   }
 

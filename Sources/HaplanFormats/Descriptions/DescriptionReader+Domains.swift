@@ -105,12 +105,18 @@ extension DescriptionReader {
 
   /// Reads a key such as `room: a` in the section of the load balancers, which it applies to.
   mutating func readBalancerDomain(_ entry: Entry, _ keyTerms: KeyTerms?, _ scope: Scope) -> Bool {
-    // `host` names the load balancer itself, and a number may be a count.
-    guard scope.role == .balancers, keyTerms == nil || keyTerms?.domainType != nil,
-      entry.value.isNonEmptyScalar, entry.value.number == nil, entry.value.boolean == nil,
-      let type = DomainType.stated(by: entry.key.text).first, !scope.isIn(.foreign),
-      facts.known(entry.value, entry.key.text) != nil
+    guard scope.role == .balancers else { return false }
+    // A known key must name a failure-domain type: `host` names the load balancer itself.
+    if let keyTerms, keyTerms.domainType == nil { return false }
+
+    // A number may be a count.
+    let value = entry.value
+    let isName = value.isNonEmptyScalar && value.number == nil && value.boolean == nil
+    guard isName, let type = DomainType.stated(by: entry.key.text).first, !scope.isIn(.foreign)
     else { return false }
+
+    let isPlaceholder = facts.known(value, entry.key.text) == nil
+    guard !isPlaceholder else { return false }
     return readDomains(entry, level: type.name, scope)
   }
 
@@ -119,8 +125,9 @@ extension DescriptionReader {
     _ number: Int, _ entry: Entry, _ keyTerms: KeyTerms, level: String, _ scope: Scope
   ) -> Bool {
     guard (1...MachineLimit.most).contains(number), scope.domains.isEmpty,
-      scope.role != nil || scope.pathTerms.subject == nil
+      !scope.isAboutWorkersOrHostedComponent
     else { return false }
+
     if keyTerms.has(.per), keyTerms.hasOnly(.per, .count, .machines, .domain(level)),
       let role = scope.role
     {
@@ -129,6 +136,7 @@ extension DescriptionReader {
           role: role, level: level, key: entry.key.text, count: Located(number, entry.value.span)))
       return true
     }
+
     guard keyTerms.hasOnly(.count, .domain(level)) else { return false }
     let countsDomains = keyTerms.has(.count) || entry.key.text.inLowercase.hasSuffix("s")
     guard countsDomains else { return level == "zone" && readDomains(entry, level: level, scope) }
@@ -145,23 +153,31 @@ extension DescriptionReader {
 
   /// Reads `masters: {dc1: 2, dc2: 1}` or `placement: {a: 2, b: 1}`, whose keys can only be places.
   mutating func readCountsByPlace(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
+    guard entry.value.count > 1 else { return false }
+
     let isPlacement = ["placement", "spread", "distribution", "layout"].contains(
       where: entry.key.text.inLowercase.hasSuffix)
-    guard entry.value.count > 1,
-      isPlacement
-        || keyTerms.hasOnly(.machines)
-          && (keyTerms.subject == .controlPlane || keyTerms.has(.machines) && scope.role != nil),
-      entry.value.entries.allSatisfy({ field in
-        (0...9).contains(field.value.number ?? -1) && KeyTerms(field.key.text) == nil
-          && !HarmlessKeys.contains(field) && KeyTerms.corrected(field.key.text) == nil
-      })
-    else { return false }
-    let first = result.lists.count
+    let isMachinesOfRole = keyTerms.has(.machines) && scope.role != nil
+    let namesMachines =
+      keyTerms.hasOnly(.machines) && (keyTerms.subject == .controlPlane || isMachinesOfRole)
+    guard isPlacement || namesMachines, entry.value.entries.allSatisfy(Self.isCountInPlace) else {
+      return false
+    }
+
+    let firstNewList = result.lists.count
     guard readDomains(entry, level: "zone", scope) else { return false }
-    for index in result.lists.indices[first...] {
+    for index in result.lists.indices[firstNewList...] {
       result.lists[index].assumption = .keysAreZones(entry.key.text)
     }
     return true
+  }
+
+  /// Returns whether a field is like `dc1: 2`: a small number under a key that has no other meaning, even
+  /// as a typo.
+  private static func isCountInPlace(_ field: Entry) -> Bool {
+    guard let number = field.value.number, (0...9).contains(number) else { return false }
+    return KeyTerms(field.key.text) == nil && !HarmlessKeys.contains(field)
+      && KeyTerms.corrected(field.key.text) == nil
   }
 }
 

@@ -38,7 +38,7 @@ extension DescriptionReader {
   /// Returns the flag that a name stands for, and the component that it belongs to. The component
   /// is `nil` for leader election outside the section of one component. `isInFlagList` is set in a command
   /// line and under a key such as `extraArgs`.
-  private func resolveFlag(
+  func resolveFlag(
     named key: String, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlagList: Bool
   )
     -> (name: String, component: Component?)?
@@ -139,15 +139,19 @@ extension DescriptionReader {
     let key = entry.key.text
     let isInFlagList = isInFlagList || key.hasPrefix("--")
     guard entry.value.kind != .mapping,
-      let (name, component) = resolveFlag(named: key, keyTerms, scope, isInFlagList: isInFlagList),
-      isInFlagList || keyTerms?.has(.flags) != true, !entry.value.text.hasPrefix("--")
+      let (name, component) = resolveFlag(named: key, keyTerms, scope, isInFlagList: isInFlagList)
     else { return false }
+
+    // A key such as `extraArgs`, or a value that starts with a flag, is for `readFlags`.
+    let namesFlagList = !isInFlagList && keyTerms?.has(.flags) == true
+    if namesFlagList || entry.value.text.hasPrefix("--") { return false }
+
     // On its own, `etcd_servers` may list or count the members.
-    let isOfAPIServer = (scope.pathTerms + (keyTerms ?? KeyTerms())).subjects.contains(
-      .component(.apiServer))
-    if name == "etcd-servers", !isInFlagList, !isOfAPIServer, !scope.isInsideMachine {
-      return false
+    if name == "etcd-servers", !isInFlagList, !scope.isInsideMachine {
+      let subjects = (scope.pathTerms + (keyTerms ?? KeyTerms())).subjects
+      guard subjects.contains(.component(.apiServer)) else { return false }
     }
+
     guard let flag = flag(name, entry, unit: keyTerms?.unit ?? Self.unit(ending: key)) else {
       return false
     }
@@ -158,55 +162,72 @@ extension DescriptionReader {
     return true
   }
 
+  /// Returns the flag with the entry's value in the form that the component accepts, or `nil` if the value
+  /// is unusable. `unit` is the unit of time that the key names, in nanoseconds.
   private mutating func flag(_ name: String, _ entry: Entry, unit: Int64?) -> Flag? {
     guard let text = entry.value.located else {
       return Flag(name, listedIn: entry) { facts.flagValue(Located($0, entry.value.span)) }
     }
+
     var value = text.value
     if name == LeaderElection.electFlag {
       guard let isOn = entry.value.boolean else { return nil }
       value = String(isOn)
     } else if [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag].contains(name) {
-      if let unit, let number = Double(value), (0..<1e6).contains(number) {
-        value = String(Int64((number * Double(unit) / 1e6).rounded()))
-      } else if !entry.key.text.hasSuffix(name), Double(value) == nil,
-        let nanoseconds = try? GoDuration.parse(value).get()
-      {
-        // etcd refuses a unit, but a key such as `heartbeatInterval` is not the flag itself.
-        value = String(nanoseconds / 1_000_000)
-      }
-    } else if LeaderElection.Timing(rawValue: name) != nil
-      || unit != nil && Self.knownFlagNames.contains(name)
-    {
-      value = duration(text, unit: unit) ?? value
+      value =
+        Self.milliseconds(value, unit: unit, isKeyTheFlag: entry.key.text.hasSuffix(name)) ?? value
+    } else {
+      let isLeaseTiming = LeaderElection.Timing(rawValue: name) != nil
+      let isKnownFlagWithUnit = unit != nil && Self.knownFlagNames.contains(name)
+      if isLeaseTiming || isKnownFlagWithUnit { value = duration(text, unit: unit) ?? value }
     }
     return Flag(name, facts.flagValue(Located(value, text.span)), in: entry)
+  }
+
+  /// Converts an etcd timing to a number of milliseconds, or returns `nil` if it must stay as written.
+  private static func milliseconds(_ value: String, unit: Int64?, isKeyTheFlag: Bool) -> String? {
+    if let number = Double(value) {
+      guard let unit, (0..<1e6).contains(number) else { return nil }
+      return String(Int64((number * Double(unit) / 1e6).rounded()))
+    }
+
+    // etcd rejects a value such as `100ms`, but a key such as `heartbeatInterval` is not the flag itself.
+    guard !isKeyTheFlag, let nanoseconds = try? GoDuration.parse(value).get() else { return nil }
+    return String(nanoseconds / 1_000_000)
   }
 
   /// Returns the Go form of `15` or `15 seconds`, or `nil` for any other text.
   private mutating func duration(_ text: Located<String>, unit: Int64?) -> String? {
     let digits = text.value.prefix { $0.isNumber || $0 == "." }
-    let word = String(text.value.dropFirst(digits.count))
-    let terms = KeyTerms(word)
-    guard let number = Double(digits), number < 1e6,
-      (try? GoDuration.parse(text.value).get()) == nil,
-      word.isEmpty || terms?.unit != nil || word == " s"
-    else { return nil }
-    if word.isEmpty, unit == nil {
+    guard let number = Double(digits), number < 1e6 else { return nil }
+    let isGoDuration = (try? GoDuration.parse(text.value).get()) != nil
+    guard !isGoDuration else { return nil }
+
+    let suffix = String(text.value.dropFirst(digits.count))
+    let unitOfSuffix = KeyTerms(suffix)?.unit
+    guard suffix.isEmpty || unitOfSuffix != nil || suffix == " s" else { return nil }
+
+    if suffix.isEmpty, unit == nil {
       result.guesses.append(Located(.secondsWithoutUnit, text.span))
     }
-    let scale = terms?.unit ?? unit ?? LeaseTimings.second
+    let scale = unitOfSuffix ?? unit ?? LeaseTimings.second
     return GoDuration.format(Int64((number * Double(scale)).rounded()))
   }
 
   /// Returns a list of etcd endpoints as `--etcd-servers`, or `nil` if it can only be the members.
   func endpointsSetting(_ list: Description.MachineList, _ entry: Entry) -> Description.Setting? {
-    let words = KeyTerms.words(of: entry.key.text).map(\.inLowercase)
-    guard list.role == .members, !list.coversOneDomain, entry.value.number == nil,
-      ["servers", "endpoints", "urls"].contains(where: words.joined().hasSuffix),
-      entry.value.kind == .scalar || entry.value.texts.count == entry.value.count,
-      entry.value.kind != .mapping
-    else { return nil }
+    guard list.role == .members, !list.coversOneDomain else { return nil }
+    let key = KeyTerms.words(of: entry.key.text).map(\.inLowercase).joined()
+    guard ["servers", "endpoints", "urls"].contains(where: key.hasSuffix) else { return nil }
+
+    let hasOnlyStrings =
+      switch entry.value.kind {
+      case .scalar: entry.value.number == nil
+      case .sequence: entry.value.texts.count == entry.value.count
+      case .mapping: false
+      }
+    guard hasOnlyStrings else { return nil }
+
     let value = { (text: String) in facts.flagValue(Located(text, entry.value.valueSpan)) }
     let flag =
       Flag("etcd-servers", listedIn: entry, value: value)
@@ -223,11 +244,14 @@ extension DescriptionReader {
     let isList = entry.value.kind == .sequence
     let nodes = (isList ? entry.value.children : [entry.value]).filter(\.isNonEmptyScalar)
     guard nodes.contains(where: { $0.text.hasSubstring("--") }) else { return false }
+
     let words = nodes.prefix(2).flatMap(\.arguments)
     guard words.count > 1, words[1].string.hasPrefix("--"),
       let component = Component(rawValue: PathName.base(words[0].string)),
       let terms = KeyTerms(component.program)
     else { return false }
+
+    // The executable decides whose flags these are, whatever the enclosing keys are.
     var scope = outer
     scope.pathTerms = terms
     markAsRead(words[0].span)
@@ -247,6 +271,7 @@ extension DescriptionReader {
     case .scalar: readArguments([entry.value], style: .commandLine, scope)
     case .sequence:
       readArguments(entry.value.children.filter(\.isNonEmptyScalar), style: .argumentList, scope)
+      // An item may also be `{name: flag, value: x}` or `{flag: x}`.
       for item in entry.value.children where item.kind == .mapping {
         guard let name = item["name"], let value = item["value"] else {
           readFlags(in: item, scope)
@@ -258,6 +283,7 @@ extension DescriptionReader {
     return true
   }
 
+  /// Reads a mapping from the names of flags to their values.
   private mutating func readFlags(in mapping: DataNode, _ scope: Scope) {
     var entries = Array(mapping.entries)[...]
     while let entry = entries.popFirst() {
@@ -269,118 +295,20 @@ extension DescriptionReader {
         continue
       }
       guard readSetting(entry, keyTerms, scope, isInFlagList: true) else { continue }
-      // In a flow mapping, YAML ends an unquoted value at its first comma.
-      let rest = entries.prefix { $0.value.isNull && $0.key.text.hasSubstring("://") }
-      guard let last = rest.last, var setting = result.settings.popLast() else { continue }
-      entries = entries.dropFirst(rest.count)
-      let span = entry.value.span.union(last.key.span)
+
+      // In `{etcd-servers: https://a,https://b}`, YAML ends the value at the comma, and reads each
+      // further URL as a key without a value.
+      let furtherURLs = entries.prefix { $0.value.isNull && $0.key.text.hasSubstring("://") }
+      guard let lastURL = furtherURLs.last, var setting = result.settings.popLast() else {
+        continue
+      }
+      entries = entries.dropFirst(furtherURLs.count)
+      let span = entry.value.span.union(lastURL.key.span)
       setting.flag = Flag(
         name: setting.flag.name, value: facts.flagValue(Located(facts.file.text(span), span)),
         nameSpan: entry.key.span, valueSpan: span, entrySpan: entry.key.span.union(span))
       result.settings.append(setting)
     }
-  }
-
-  // MARK: Arguments
-
-  /// One word of a command line or of a list of arguments.
-  private struct Word {
-    let text: MappedText
-    /// The list item or string that consists of this word alone; `nil` in a longer command line.
-    let wholeItem: DataNode?
-
-    var isAloneInString: Bool { wholeItem != nil }
-    var startsWithDash: Bool { text.byte(0) == UInt8(ascii: "-") }
-
-    /// Whether the word is neither a flag nor a variable, and so may belong to the value before it.
-    var isStray: Bool {
-      let string = text.string
-      return !string.hasPrefix("-") && !string.hasSubstring("=") && !string.hasPrefix("$")
-    }
-  }
-
-  /// Reads `--name=value`, `--name value` and `name=value` from the words of strings. `style` is how
-  /// the strings are written, as a list or a command line, and is recorded for later edits.
-  private mutating func readArguments(_ nodes: [DataNode], style: FlagSet.Style, _ scope: Scope) {
-    var remaining = nodes.flatMap(Self.words(of:))[...]
-    while let word = remaining.popFirst() {
-      guard let (key, valueWord) = Self.takeArgument(startingWith: word, from: &remaining),
-        let (name, component) = resolveFlag(
-          named: key.string, KeyTerms(key.string), scope, isInFlagList: true)
-      else { continue }
-
-      // A flag without a value is a switch that is on.
-      let firstPart = Located(valueWord?.string ?? "true", (valueWord ?? key).span)
-      let value = takeCommaSeparatedValue(startingWith: firstPart, from: &remaining)
-      // In `--etcd-servers=a b`, the `b` may be meant as part of the value.
-      let hasStrayWord = remaining.first?.isStray == true
-
-      // A list item with several words is a command line of its own.
-      let writtenStyle = word.isAloneInString ? style : .commandLine
-      let flag = Flag(
-        name: name,
-        value: hasStrayWord ? .unknown("a stray word follows its value") : facts.flagValue(value),
-        nameSpan: key.span, valueSpan: value.span,
-        entrySpan: (word.wholeItem?.span ?? word.text.span).union(value.span),
-        isBare: valueWord == nil)
-      let enclosingKeySpan = scope.anchor ?? key.span
-      result.settings.append(
-        .init(
-          component: component, machine: scope.machine, flag: flag,
-          style: writtenStyle, anchor: enclosingKeySpan))
-    }
-  }
-
-  private static func words(of node: DataNode) -> [Word] {
-    let arguments = node.arguments
-    return arguments.map { Word(text: $0, wholeItem: arguments.count == 1 ? node : nil) }
-  }
-
-  /// Splits `name=value`, or takes the value of `--name` from the remaining words. Returns `nil` if the
-  /// word is not a flag.
-  private static func takeArgument(startingWith word: Word, from remaining: inout ArraySlice<Word>)
-    -> (key: MappedText, value: MappedText?)?
-  {
-    let text = word.text
-    if let equalsSign = text.bytes.firstIndex(of: UInt8(ascii: "=")) {
-      return (text.slice(0..<equalsSign), text.slice(equalsSign + 1..<text.count))
-    }
-    guard word.startsWithDash else { return nil }
-
-    let key = text.slice(0..<text.count)
-    let isNextWordValue =
-      remaining.first?.startsWithDash == false
-      && !ArgumentReader.isBoolean(FlagName.normalize(key.string))
-    return (key, isNextWordValue ? remaining.removeFirst().text : nil)
-  }
-
-  /// Returns a value together with the following words that continue it as a comma-separated list.
-  private func takeCommaSeparatedValue(
-    startingWith start: Located<String>, from remaining: inout ArraySlice<Word>
-  ) -> Located<String> {
-    var text = start.value
-    var span = start.span
-    while let next = remaining.first,
-      let separator = listSeparator(after: text, at: span, before: next)
-    {
-      text += separator + next.text.string
-      span = span.union(next.text.span)
-      remaining.removeFirst()
-    }
-    return Located(text, span)
-  }
-
-  /// Returns the text that joins the next word to a value, or `nil` if the value has ended.
-  private func listSeparator(after value: String, at span: Span, before next: Word) -> String? {
-    let nextStart = next.text.span.start
-    guard !next.startsWithDash, span.end <= nextStart else { return nil }
-    let gap = facts.file.bytes[Int(span.end)..<Int(nextStart)].filter { !$0.isWhitespace }
-
-    // A space follows the comma: `--etcd-servers=a, b`.
-    if gap.isEmpty, value.hasSuffix(",") { return " " }
-    // YAML has ended an item at the comma: `[--etcd-servers=a,b]`.
-    if gap == [UInt8(ascii: ",")], !next.text.string.hasSubstring("=") { return "," }
-    return nil
   }
 }
 

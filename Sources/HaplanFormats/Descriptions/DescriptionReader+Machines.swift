@@ -10,17 +10,26 @@ extension DescriptionReader {
     else {
       return false
     }
-    return mapping.entries.allSatisfy { key, value in
-      guard KeyTerms(key.text) == nil else { return false }
-      guard let text = value.located else {
-        return value.isNull || key.text.contains(where: \.isNumber)
-          || value.entries.contains { field in
-            KeyTerms(field.key.text).map { $0.has(.address) || $0.has(.role) } == true
-              || ServerColumn(heading: field.key.text) == .domain
-          }
+    return mapping.entries.allSatisfy { Self.isHostEntry($0, under: keyTerms) }
+  }
+
+  /// Returns whether an entry is like `m1: 10.0.0.1`, `m1: master`, `m1:` or `alpha: {zone: a}`.
+  private static func isHostEntry(_ entry: Entry, under keyTerms: KeyTerms) -> Bool {
+    // A known word is a setting, not a host name.
+    guard KeyTerms(entry.key.text) == nil else { return false }
+
+    if let text = entry.value.located {
+      if HostReference(text).host != nil || RoleWords.roles(in: text.value) != nil { return true }
+      // Under a key such as `nodes`, a misspelled role counts too.
+      return keyTerms.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
+    }
+
+    if entry.value.isNull || entry.key.text.contains(where: \.isNumber) { return true }
+    return entry.value.entries.contains { field in
+      if let terms = KeyTerms(field.key.text), terms.has(.address) || terms.has(.role) {
+        return true
       }
-      return HostReference(text).host != nil || RoleWords.roles(in: text.value) != nil
-        || keyTerms.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
+      return ServerColumn(heading: field.key.text) == .domain
     }
   }
 
@@ -86,7 +95,8 @@ extension DescriptionReader {
 
   /// Records a list of workers. The size of each pool is capped, so that the sum cannot overflow.
   private mutating func addWorkers(_ items: [MachineItem], at span: Span) {
-    let count = items.reduce(0) { $0 + min(max(0, $1.poolSize?.number ?? 1), 1_000_000) }
+    let poolSizes = items.map { min(max(0, $0.poolSize?.number ?? 1), 1_000_000) }
+    let count = poolSizes.reduce(0, +)
     result.workers = Located(count, span)
     result.namedWorkers += items.map(\.machine)
   }
@@ -163,21 +173,32 @@ extension DescriptionReader {
   mutating func readWitnesses(_ entry: Entry, _ scope: Scope) -> Bool {
     let value = entry.value
     guard !scope.isInsideMachine, scope.role != .balancers else { return false }
-    if let number = value.number ?? value.boolean.map({ $0 ? 1 : 0 })
-      ?? (value.text == "none" ? 0 : nil)
-    {
+    if let number = Self.witnessCount(in: value) {
       result.witnesses += unnamedMachines(number, value, origin: .count(value), scope.domains)
       return true
     }
-    let isOne = value.kind == .scalar || value.entries.contains { KeyTerms($0.key.text) != nil }
-    for var item in isOne
-      ? [MachineItem(value, named: nil)].compactMap(\.self) : MachineItem.items(of: value)
-    {
+
+    for var item in Self.witnessItems(in: value) {
       item.isWitness = true
       item.roles = [.component(.etcd)]
       readDetails(of: item, scope)
     }
     return true
+  }
+
+  /// Returns the number of witnesses in `2`, `true` or `none`.
+  private static func witnessCount(in value: DataNode) -> Int? {
+    if let number = value.number { return number }
+    if let isOn = value.boolean { return isOn ? 1 : 0 }
+    return value.text == "none" ? 0 : nil
+  }
+
+  /// Returns the single witness in `w1` or `{name: w1, zone: c}`, or else the items of a list.
+  private static func witnessItems(in value: DataNode) -> [MachineItem] {
+    let isSingle = value.kind == .scalar || value.entries.contains { KeyTerms($0.key.text) != nil }
+    guard isSingle else { return MachineItem.items(of: value) }
+    guard let item = MachineItem(value, named: nil) else { return [] }
+    return [item]
   }
 
   /// Returns the machine of an item, or all machines of a pool.
@@ -197,19 +218,30 @@ extension DescriptionReader {
     {
       machine.domains.append(
         FailureDomain(level: level, names: names.map(\.value), span: names[0].span))
-      machine.evidence += names.map(\.span) + [item.poolSize?.span].compactMap(\.self)
+      machine.evidence += names.map(\.span)
+      if let poolSize = item.poolSize { machine.evidence.append(poolSize.span) }
       return [machine]
     }
+    return expandingPool(item, template: machine)
+  }
+
+  /// Returns a copy of `template` for each machine of a pool, or only `template` if the item is not a pool.
+  private mutating func expandingPool(_ item: MachineItem, template: MachineRow) -> [MachineRow] {
+    var machine = template
     guard let count = item.poolSize, let number = count.number else { return [machine] }
     if number == 0 { markAsRead(item.span) }
 
     // The machines of a pool are unnamed copies. The name belongs to the pool, and only counts as read.
-    machine.evidence += [machine.name?.span, count.span].compactMap(\.self)
+    if let name = machine.name { machine.evidence.append(name.span) }
+    machine.evidence.append(count.span)
     machine.name = nil
     machine.address = nil
     machine.span = count.span
     machine.origins = [.count(count)]
-    var machines = unnamedMachines(number, count, origin: .count(count), []).map { _ in machine }
+
+    // `unnamedMachines` applies the limits, and reports a number that exceeds them.
+    let allowedCount = unnamedMachines(number, count, origin: .count(count), []).count
+    var machines = Array(repeating: machine, count: allowedCount)
     if let (level, names) = item.spread {
       let assumption = machines.spread(over: names, level: level)
       result.guesses.append(Located(assumption, names[0].span))

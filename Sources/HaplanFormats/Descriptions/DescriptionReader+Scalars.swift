@@ -277,12 +277,16 @@ extension DescriptionReader {
   /// Reads `bgp: true` or `mode: bgp` for the VIP.
   mutating func readBGP(_ entry: Entry, _ scope: Scope) -> Bool {
     let key = entry.key.text.inLowercase
-    guard
-      scope.role == .balancers || scope.pathTerms.has(.vip)
-        || key == "bgp" && scope.path.count == 1 && entry.value.boolean != nil,
-      entry.value.text.inLowercase == "bgp"
-        || key.hasPrefix("bgp") && (entry.value["enabled"] ?? entry.value).boolean != false
-    else { return false }
+    let isTopLevelSwitch = key == "bgp" && scope.path.count == 1 && entry.value.boolean != nil
+    guard scope.role == .balancers || scope.pathTerms.has(.vip) || isTopLevelSwitch else {
+      return false
+    }
+
+    // A section such as `bgp: {asn: 65000}` enables BGP too, unless it has `enabled: false`.
+    let isEnabledByKey =
+      key.hasPrefix("bgp") && (entry.value["enabled"] ?? entry.value).boolean != false
+    guard isEnabledByKey || entry.value.text.inLowercase == "bgp" else { return false }
+
     result.balancer.bgp = entry.value.span
     markAsRead(entry.value.span)
     return true

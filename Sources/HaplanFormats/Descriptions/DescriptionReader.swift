@@ -52,7 +52,7 @@ package struct DescriptionReader {
   let skipped: Set<Span>
 
   /// The entries whose keys have an unknown word.
-  private var unknown: [(entry: Entry, scope: Scope)] = []
+  var unknownEntries: [(entry: Entry, scope: Scope)] = []
   /// The mappings that were not understood as a whole.
   private var sections: [(entry: Entry, scope: Scope)] = []
 
@@ -65,9 +65,11 @@ package struct DescriptionReader {
       result: Description(root: body), facts: facts, wrapper: wrapper, skipped: skipped)
     reader.result.entries = entries
     for entry in entries { reader.visit(entry, Scope()) }
+
     reader.readUnknownKeys()
     for (entry, scope) in reader.sections { reader.readUnambiguousKeys(below: entry, scope) }
     reader.result.marks = facts.takeMarks()
+
     // k3s and RKE2 call a control-plane node a server.
     for (index, list) in reader.result.lists.enumerated()
     where reader.result.distribution != nil && list.key.inLowercase.hasSubstring("server") {
@@ -78,31 +80,39 @@ package struct DescriptionReader {
 
   /// Reads an entry, if it is understood.
   mutating func visit(_ entry: Entry, _ outer: Scope) {
-    let (key, value) = (entry.key.text, entry.value)
-    if value.span == wrapper?.span { return descend(value, Scope(anchor: entry.key.span)) }
-    let keyTerms = KeyTerms(key)
-    let scope = outer.entering(keyTerms ?? KeyTerms(), at: entry.key)
-    guard !shouldSkip(entry, keyTerms, in: outer) else { return }
-
-    if readManagingTool(entry, outer) { return }
-
-    var isRead =
-      readBGP(entry, scope) || readSetting(entry, keyTerms, outer) || readGoal(entry, outer)
-    if !isRead {
-      // `sections` and `unknown` are read later, when the machines are known.
-      if value.kind == .mapping, keyTerms == nil || keyTerms?.has(.backends) == true {
-        sections.append((entry, outer))
-      }
-      if readBalancerDomain(entry, keyTerms, outer) { return }
-      guard let keyTerms else { return unknown.append((entry, outer)) }
-      // The key may start with a distribution, as in `k3s` or `rke2_servers`.
-      if keyTerms.has(.kubernetes) {
-        readDistribution(Located(String(key.prefix(4)), entry.key.span))
-      }
-      isRead = readCommand(entry, scope) || readValue(entry, keyTerms, scope)
+    if entry.value.span == wrapper?.span {
+      return descend(entry.value, Scope(anchor: entry.key.span))
     }
 
-    guard isRead, value.kind != .mapping else { return }
+    let keyTerms = KeyTerms(entry.key.text)
+    let scope = outer.entering(keyTerms ?? KeyTerms(), at: entry.key)
+    guard !shouldSkip(entry, keyTerms, in: outer) else { return }
+    if readManagingTool(entry, outer) { return }
+
+    // These three recognize their own keys, even with words that are not in the vocabulary.
+    if readBGP(entry, scope) || readSetting(entry, keyTerms, outer) || readGoal(entry, outer) {
+      return noteMentionOfKubernetes(by: entry, scope)
+    }
+
+    // `sections` and `unknownEntries` are read later, when the machines are known.
+    if entry.value.kind == .mapping, keyTerms == nil || keyTerms?.has(.backends) == true {
+      sections.append((entry, outer))
+    }
+    if readBalancerDomain(entry, keyTerms, outer) { return }
+    guard let keyTerms else { return unknownEntries.append((entry, outer)) }
+
+    // The key may start with a distribution, as in `k3s` or `rke2_servers`.
+    if keyTerms.has(.kubernetes) {
+      readDistribution(Located(String(entry.key.text.prefix(4)), entry.key.span))
+    }
+    if readCommand(entry, scope) || readValue(entry, keyTerms, scope) {
+      noteMentionOfKubernetes(by: entry, scope)
+    }
+  }
+
+  /// Records that a scalar or a list was read under a key that names Kubernetes or the API server.
+  private mutating func noteMentionOfKubernetes(by entry: Entry, _ scope: Scope) {
+    guard entry.value.kind != .mapping else { return }
     if scope.pathTerms.has(.kubernetes) || scope.pathTerms.subject == .component(.apiServer) {
       result.namesKubernetes = true
     }
@@ -135,14 +145,16 @@ package struct DescriptionReader {
     for entry in mapping.entries { visit(entry, scope) }
   }
 
+  /// Reads the value of a key whose words are all known, and returns whether it was understood.
   private mutating func readValue(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
     if keyTerms.has(.flags) || entry.value.text.hasPrefix("--") { return readFlags(entry, scope) }
-    // These say something else than the keys below them seem to: `status: {masters: 2}`.
+
+    // `status: {masters: 2}` and `learners: {count: 1}` do not give the size of the cluster.
     guard !keyTerms.has(.state), !keyTerms.has(.learner) else { return false }
     // A DNS zone is not a failure domain, and DNS servers are not nodes.
-    if keyTerms.level != nil || keyTerms.has(.machines) && scope.role == nil, scope.isIn(.foreign) {
-      return false
-    }
+    let namesMachinesWithoutRole = keyTerms.has(.machines) && scope.role == nil
+    if keyTerms.domainType != nil || namesMachinesWithoutRole, scope.isIn(.foreign) { return false }
+
     if keyTerms.has(.witness) {
       return keyTerms.hasOnly(.witness, .machines, .count, .name, .address)
         && readWitnesses(entry, scope)
@@ -154,96 +166,11 @@ package struct DescriptionReader {
       result.balancer.backends = Self.backends(in: entry.value)
       return true
     }
+
     return switch entry.value.kind {
     case .mapping: readMapping(entry, keyTerms, scope)
     case .sequence: readList(entry, keyTerms, scope)
     case .scalar: entry.value.isNonEmptyScalar && readScalar(entry, keyTerms, scope)
-    }
-  }
-
-  /// Reads what needs no known key: the settings under a machine's name, and command lines.
-  private mutating func readUnknownKeys() {
-    let names = Set(result.lists.flatMap(\.machines).compactMap(\.label?.value))
-    let hasFlags = !unknown.isEmpty && facts.input.mayHaveFlags
-    var index = 0
-    while index < unknown.count {
-      var (entry, scope) = unknown[index]
-      index += 1
-      scope.anchor = entry.key.span
-      if names.contains(entry.key.text), entry.value.kind == .mapping {
-        scope.machine = entry.key.text
-        descend(entry.value, scope)
-      } else if !names.isEmpty || hasFlags, !HarmlessKeys.contains(entry),
-        Section(key: entry.key.text) != .foreign
-      {
-        if let component = Component(rawValue: String(entry.key.text.prefix { $0 != "." })) {
-          scope.pathTerms = KeyTerms(component.program) ?? scope.pathTerms
-          visitFlags(of: entry, scope)
-        } else if !readCommand(entry, scope) {
-          for mapping in [entry.value] + entry.value.children {
-            var inner = scope
-            inner.machine =
-              mapping.entries.map(\.value.text).first(where: names.contains) ?? scope.machine
-            unknown += mapping.entries.map { ($0, inner) }
-          }
-        }
-      }
-    }
-  }
-
-  /// Reads the keys that have only one meaning, whatever their section is called. They never
-  /// override a statement elsewhere.
-  private mutating func readUnambiguousKeys(below section: Entry, _ outer: Scope) {
-    // A section with a number in its key is a machine.
-    guard section.value.kind == .mapping,
-      !section.key.text.contains(where: \.isNumber) || KeyTerms(section.key.text) != nil
-    else { return }
-    var scope = outer.entering(KeyTerms(section.key.text) ?? KeyTerms(), at: section.key)
-    // A section with nodes of its own is another cluster.
-    // A misspelled component is reported instead, because its settings do not apply to the others.
-    guard !scope.isIn(.foreign), !HarmlessKeys.contains(section), scope.role != .balancers,
-      KeyTerms.corrected(section.key.text).flatMap({ KeyTerms($0) })?.subject == nil,
-      !section.value.entries.contains(where: {
-        KeyTerms($0.key.text)?.subject == .controlPlane && $0.value.number != nil
-      })
-    else { return }
-    if scope.pathTerms.has(.backends) { scope.pathTerms = outer.pathTerms }
-    for entry in section.value.entries where !HarmlessKeys.contains(entry) {
-      let keyTerms = KeyTerms(entry.key.text)
-      let earlier = result.settings
-      if readSetting(entry, keyTerms, scope), let new = result.settings.last {
-        if earlier.contains(where: {
-          $0.flag.name == new.flag.name && $0.component == new.component
-        }) {
-          result.settings = earlier
-        }
-      } else if let keyTerms,
-        keyTerms.has(.vip) || keyTerms.has(.endpoint) || keyTerms.subject == .loadBalancer,
-        scope.isIn(.network) && [nil, .loadBalancer].contains(keyTerms.subject)
-          || keyTerms.has(.balancer(.kubeVIP))
-          || (scope.pathTerms + keyTerms).subjects.contains(where: {
-            MachineEdit.List($0) == .nodes
-          })
-      {
-        visit(entry, scope)
-      } else if !readGoal(entry, scope) {
-        readUnambiguousKeys(below: entry, scope)
-      }
-    }
-  }
-
-  /// Reads only the flags of a component's entry, because its other keys may mean anything.
-  private mutating func visitFlags(of entry: Entry, _ scope: Scope) {
-    for field in entry.value.kind == .mapping ? Array(entry.value.entries) : [entry] {
-      let inner = scope.entering(KeyTerms(), at: field.key)
-      if readCommand(field, inner) { continue }
-      if KeyTerms(field.key.text)?.has(.flags) == true
-        || field.value.oneOrMore.first?.value.hasPrefix("--") == true
-      {
-        _ = readFlags(field, inner)
-      } else if field.key != entry.key {
-        unknown.append((field, scope))
-      }
     }
   }
 
@@ -265,26 +192,20 @@ package struct DescriptionReader {
 
   // MARK: Collections
 
+  /// Reads a mapping as a disabled section, failure domains or hosts, or else entry by entry.
   private mutating func readMapping(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
     let isDisabled = entry.value.entries.contains {
       KeyTerms($0.key.text)?.terms == [.enabled] && $0.value.boolean == false
     }
-    if isDisabled, !keyTerms.has(.election) {
-      let isRead =
-        keyTerms.subject == .loadBalancer || keyTerms.has(.vip)
-        || keyTerms.topology != nil && readTopology(isOn: false, entry, keyTerms, scope)
-      if isRead { markAsRead(entry.value.span) }
-      return isRead
-    }
+    // `leaderElection: {enabled: false}` sets a flag, and so is read like any other section.
+    if isDisabled, !keyTerms.has(.election) { return readDisabledSection(entry, keyTerms, scope) }
     if let level = keyTerms.level { return readDomains(entry, level: level, scope) }
+
+    // The key itself may be a statement, as `external_etcd` and `haproxy` are.
     if keyTerms.topology != nil { _ = readTopology(isOn: true, entry, keyTerms, scope) }
     readBalancerKinds(keyTerms, at: entry.key.span, scope)
-    // In `placement: {east: {masters: 2}, west: {masters: 1}}`, the keys are places.
-    let arePlaces = entry.value.entries.allSatisfy { key, value in
-      KeyTerms(key.text)?.subject == nil && KeyTerms(key.text)?.hasOnly(.machines) != true
-        && value.entries.contains { KeyTerms($0.key.text)?.subject != nil }
-    }
-    if keyTerms.has(.layout), arePlaces, entry.value.count > 1 {
+
+    if keyTerms.has(.layout), Self.hasPlacesAsKeys(entry.value) {
       return readDomains(entry, level: "zone", scope)
     }
     if readCountsByPlace(entry, keyTerms, scope) { return true }
@@ -297,24 +218,56 @@ package struct DescriptionReader {
     return true
   }
 
+  /// Reads a load balancer, a VIP or an etcd topology that has `enabled: false`.
+  private mutating func readDisabledSection(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope)
+    -> Bool
+  {
+    let isAboutBalancer = keyTerms.subject == .loadBalancer || keyTerms.has(.vip)
+    if !isAboutBalancer {
+      guard keyTerms.topology != nil, readTopology(isOn: false, entry, keyTerms, scope) else {
+        return false
+      }
+    }
+    markAsRead(entry.value.span)
+    return true
+  }
+
+  /// Returns whether a mapping has the form `{east: {masters: 2}, west: {masters: 1}}`.
+  private static func hasPlacesAsKeys(_ mapping: DataNode) -> Bool {
+    guard mapping.count > 1 else { return false }
+    return mapping.entries.allSatisfy { key, value in
+      if let terms = KeyTerms(key.text), terms.namesClusterPart || terms.hasOnly(.machines) {
+        return false
+      }
+      return value.entries.contains { KeyTerms($0.key.text)?.namesClusterPart == true }
+    }
+  }
+
+  /// Reads a list of failure domains, components or hosts.
   private mutating func readList(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
     if let level = keyTerms.level { return readDomains(entry, level: level, scope) }
     if keyTerms.topology != nil { _ = readTopology(isOn: true, entry, keyTerms, scope) }
-    // A list such as `components: [{name: kube-scheduler, args: [...]}]`.
-    let components = entry.value.children.compactMap { item in
-      item.located("name").flatMap { KeyTerms($0.value) }.flatMap {
-        $0.subject == nil ? nil : (item, $0)
-      }
-    }
-    if scope.pathTerms.subject == nil, keyTerms.hasOnlySubjectsAndFillers, !components.isEmpty {
-      for (item, name) in components {
-        let inner = scope.entering(name, at: entry.key)
-        result.inert += [item["name"]?.span].compactMap(\.self)
-        for field in item.entries where field.key.text != "name" { visit(field, inner) }
-      }
-      return true
-    }
+
+    let isGenericKey = scope.pathTerms.subject == nil && keyTerms.hasOnlySubjectsAndFillers
+    if isGenericKey, readComponentList(entry, scope) { return true }
     return readHostList(entry, keyTerms, scope)
+  }
+
+  /// Reads `components: [{name: kube-scheduler, args: [...]}]` as if each name were a key. Returns whether
+  /// any item names a part of the cluster.
+  private mutating func readComponentList(_ entry: Entry, _ scope: Scope) -> Bool {
+    var hasComponent = false
+    for item in entry.value.children {
+      guard let name = item.located("name"), let nameTerms = KeyTerms(name.value),
+        nameTerms.namesClusterPart
+      else { continue }
+      hasComponent = true
+
+      if let span = item["name"]?.span { markAsRead(span) }
+      let inner = scope.entering(nameTerms, at: entry.key)
+      for field in item.entries where field.key.text != "name" { visit(field, inner) }
+    }
+    return hasComponent
   }
 
   /// Reads a list, or a comma-separated string, of machines or etcd endpoints.

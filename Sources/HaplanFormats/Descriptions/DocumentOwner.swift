@@ -25,21 +25,25 @@ package enum DocumentOwner: String {
   /// Returns the owner that a document's own structure shows.
   package init?(of root: DataNode) {
     let sections = [root] + root.entries.map(\.value)
-    if root.children.contains(where: { play in
-      play["hosts"] != nil && Self.playKeys.contains { play[$0] != nil }
-    }) {
+    if root.children.contains(where: Self.isPlay) {
       self = .playbook
     } else if Self.isCertificateRequest(root) {
       self = .certificateRequest
     } else if let kind = root["kind"]?.text, !Self.mayDescribeCluster(kind: kind) {
       self = .object
-    } else if sections.contains(where: { section in
-      section["image"]?["repository"] != nil || Self.chartKeys.count { section[$0] != nil } > 1
-    }) {
+    } else if sections.contains(where: Self.configuresPods) {
       self = .chart
     } else {
       return nil
     }
+  }
+
+  private static func isPlay(_ item: DataNode) -> Bool {
+    item["hosts"] != nil && playKeys.contains { item[$0] != nil }
+  }
+
+  private static func configuresPods(_ section: DataNode) -> Bool {
+    section["image"]?["repository"] != nil || chartKeys.count { section[$0] != nil } > 1
   }
 
   private static func isCertificateRequest(_ root: DataNode) -> Bool {
@@ -49,27 +53,13 @@ package enum DocumentOwner: String {
 
   /// Returns the owner that a file's place in the repository, its name or its top level shows.
   package init?(ofFile input: FormatInput) {
-    let above = PathName.ancestorDirectories(from: PathName.directory(of: input.file.path) ?? ".")
-      .prefix(3)
-    let isAnsible = zip(above, above.dropFirst()).contains { directory, parent in
-      switch PathName.base(directory) {
-      case "group_vars", "host_vars": true
-      case "vars", "defaults", "tasks":
-        PathName.directory(of: parent).map(PathName.base) == "roles"
-          || input.companionNames(inDirectory: parent).directories.contains(
-            where: ["tasks", "roles"].contains)
-      default: false
-      }
-    }
-    // A chart keeps the values for its tests in `ci`.
-    let charts = above.prefix(["ci", "values"].contains(PathName.base(above[0])) ? 2 : 1)
-    if isAnsible {
+    let directory = PathName.directory(of: input.file.path) ?? "."
+    let ancestors = Array(PathName.ancestorDirectories(from: directory).prefix(3))
+    if Self.isInAnsibleDirectory(input, ancestors: ancestors) {
       self = .ansibleDirectory
     } else if input.isLoadedByPlay {
       self = .play
-    } else if !input.isNamedCluster,
-      charts.contains(where: { input.peek($0 == "." ? "Chart.yaml" : "\($0)/Chart.yaml") != nil })
-    {
+    } else if !input.isNamedCluster, Self.isInChart(input, ancestors: ancestors) {
       self = .chart
     } else if PathName.stem(input.file.name) == "clusterctl" {
       self = .clusterctl
@@ -79,6 +69,30 @@ package enum DocumentOwner: String {
       self = .compose
     } else {
       return nil
+    }
+  }
+
+  /// Returns whether a file is in a directory of Ansible variables or tasks. `ancestors` starts with the
+  /// file's own directory.
+  private static func isInAnsibleDirectory(_ input: FormatInput, ancestors: [String]) -> Bool {
+    zip(ancestors, ancestors.dropFirst()).contains { directory, parent in
+      switch PathName.base(directory) {
+      case "group_vars", "host_vars": return true
+      case "vars", "defaults", "tasks":
+        // These names are common, so they count only in `roles/NAME`, or beside `tasks` or `roles`.
+        if PathName.directory(of: parent).map(PathName.base) == "roles" { return true }
+        let siblings = input.companionNames(inDirectory: parent).directories
+        return siblings.contains("tasks") || siblings.contains("roles")
+      default: return false
+      }
+    }
+  }
+
+  /// Returns whether a file is beside a `Chart.yaml`, or in a chart's `ci` or `values` directory.
+  private static func isInChart(_ input: FormatInput, ancestors: [String]) -> Bool {
+    let isInValuesDirectory = ["ci", "values"].contains(PathName.base(ancestors[0]))
+    return ancestors.prefix(isInValuesDirectory ? 2 : 1).contains { directory in
+      input.peek(directory == "." ? "Chart.yaml" : "\(directory)/Chart.yaml") != nil
     }
   }
 

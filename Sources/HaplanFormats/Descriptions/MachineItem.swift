@@ -50,9 +50,11 @@ struct MachineItem {
     case .sequence:
       return node.children.compactMap { child in
         // An entry such as `- m1: 10.0.0.1` has the name as its key.
-        let only = child.count == 1 ? child.entries.first { KeyTerms($0.key.text) == nil } : nil
+        let namedEntry =
+          child.count == 1 ? child.entries.first { KeyTerms($0.key.text) == nil } : nil
         var item = MachineItem(
-          only?.value ?? child, named: only?.key.located, isServer: areServers, skipping: skipped)
+          namedEntry?.value ?? child, named: namedEntry?.key.located, isServer: areServers,
+          skipping: skipped)
         item?.machine.origins = [.item(of: node, key: nil, child)]
         return item
       }
@@ -72,6 +74,8 @@ struct MachineItem {
     identify(by: word)
   }
 
+  /// Reads a mapping of fields, a role or a host. `name` is the item's key, as in `m1: master`. Returns
+  /// `nil` if there is neither a key nor a usable value.
   init?(
     _ node: DataNode, named name: Located<String>?, isServer: Bool = false,
     skipping skipped: Set<Span> = []
@@ -119,8 +123,14 @@ struct MachineItem {
     let reference = HostReference(written)
     let text = reference.text
     let isPlainName = reference.host == nil
-    if isPlainName, machine.name == nil { return machine.name = text }
-    guard let earlier = machine.address else { return machine.address = text }
+    if isPlainName, machine.name == nil {
+      machine.name = text
+      return
+    }
+    guard let earlier = machine.address else {
+      machine.address = text
+      return
+    }
 
     // The machine has two addresses. If they agree, both count as read.
     let isSameHost = machine.isSame(as: .init(address: text, span: text.span))
@@ -140,7 +150,8 @@ struct MachineItem {
       let isAddress = field.value.located.flatMap { HostReference($0).host } != nil
       let isPrivate = key.hasPrefix("private") || key.hasPrefix("internal")
       if isAddress { return (isPrivate ? 1 : 2, key) }
-      return (key.hasSuffix("name") ? 3 : 4 + MachineRow.order(ofKey: key), key)
+      if key.hasSuffix("name") { return (3, key) }
+      return (4 + MachineRow.order(ofKey: key), key)
     }
 
     let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
@@ -153,9 +164,12 @@ struct MachineItem {
 
   /// Returns whether a field such as `device: /dev/sda` is neither the machine's name nor its address.
   private func isDoubtful(_ field: Entry) -> Bool {
-    MachineRow.doubtfulKeys.contains(field.key.text.inLowercase) && machine.name != nil
-      && field.value.boolean == nil
-      && field.value.located.map { IPAddress.parse($0.value) == nil } == true
+    guard MachineRow.doubtfulKeys.contains(field.key.text.inLowercase) else { return false }
+    // If the machine has no name yet, this field may be its name.
+    guard machine.name != nil, field.value.boolean == nil, let text = field.value.located else {
+      return false
+    }
+    return IPAddress.parse(text.value) == nil
   }
 
   private mutating func readStatusOrDomain(_ field: Entry, isServer: Bool) -> Bool {
@@ -310,13 +324,17 @@ struct MachineItem {
     for text in node.oneOrMore {
       let words = text.value.split { $0 == "," || $0 == " " }.map(String.init)
       let terms = words.compactMap { KeyTerms($0) }.reduce(KeyTerms(), +)
-      roles += RoleWords.roles(in: text.value) ?? words.flatMap { RoleWords.roles(in: $0) ?? [] }
       if terms.has(.witness) { isWitness = true }
       if terms.has(.learner) { machine.isLearner = Located(true, text.span) }
-      if RoleWords.roles(in: text.value) != nil {
+
+      if let knownRoles = RoleWords.roles(in: text.value) {
+        roles += knownRoles
         machine.evidence.append(text.span)
         continue
       }
+
+      // The text as a whole is not a role, but some of its words may be.
+      roles += words.flatMap { RoleWords.roles(in: $0) ?? [] }
       if Self.otherServices.contains(text.value.inLowercase) {
         machine.evidence.append(text.span)
         // Beside a cluster role, as in `[master, nfs]`, a service is not an unknown role.
