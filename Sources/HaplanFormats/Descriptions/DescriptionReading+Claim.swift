@@ -8,14 +8,20 @@ extension DescriptionReading {
 
   /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
   package var claim: Claim? {
-    let claim = [claimFromSpecKeys, claimFromFreeFormKeys].compactMap(\.self).max {
-      $0.strength < $1.strength
-    }
-    guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
-      description.hasStatements || description.workers != nil || description.namesKubernetes,
-      // Among many unknown keys, as in a chart's values, one is likely to resemble a known one.
-      unread.count < 8, let (typo, meant) = misspelledKey
-    else { return claim }
+    let claims = [claimFromSpecKeys, claimFromFreeFormKeys].compactMap(\.self)
+    let strongest = claims.max { $0.strength < $1.strength }
+    if let strongest, strongest.strength >= .plausible { return strongest }
+    return claimFromMisspelledKey ?? strongest
+  }
+
+  /// A weak claim for a file that might describe a cluster if one key were corrected.
+  private var claimFromMisspelledKey: Claim? {
+    guard !namesOtherProduct else { return nil }
+    guard description.hasStatements || description.workers != nil || description.namesKubernetes
+    else { return nil }
+
+    // Among many unknown keys, as in a chart's values, one is likely to resemble a known one.
+    guard unread.count < 8, let (typo, meant) = misspelledKey else { return nil }
     return Claim(.weak, "`\(typo)` may be a misspelling", step: "correct `\(typo)` to `\(meant)`")
   }
 
@@ -23,9 +29,12 @@ extension DescriptionReading {
   private var claimFromSpecKeys: Claim? {
     let spec = description.spec
     let isValid = description.isPlainSpec && spec.unknownCount == 0
-    if description.isCompleteSpec || (isValid && (spec["controlPlane"] != nil || spec.statesEtcd)) {
+    let hasMainSection = spec["controlPlane"] != nil || spec.statesEtcd
+    if description.isCompleteSpec || (isValid && hasMainSection) {
       return Claim(.certain, "it has the sections of a spec")
     }
+
+    // An apiVersion such as `example.com/v1` belongs to another tool.
     guard spec["name"] != nil, !apiVersion.hasSubstring("/") else { return nil }
 
     let evidence = "it has the keys of a spec"
@@ -39,7 +48,7 @@ extension DescriptionReading {
       return Claim(.weak, "it has requirements, but no machines", step: "add `controlPlane`")
     }
 
-    let isMostlySpec = spec.unknownCount < spec.sections?.count ?? 0
+    let isMostlySpec = spec.unknownCount < (spec.sections?.count ?? 0)
     guard isMostlySpec, !namesOtherProduct else { return nil }
     if spec.statesNodes || spec.statesEtcd { return Claim(.strong, evidence) }
     // Other tools have a `name` and `sources` or `loadBalancers` too.
@@ -51,10 +60,12 @@ extension DescriptionReading {
   private var misspelledKey: (typo: String, meant: String)? {
     unread.prefix(Self.maxExamined).flatMap(\.leaves).firstResult { leaf in
       guard KeyTerms(leaf.key.text) == nil, let meant = KeyTerms.corrected(leaf.key.text),
-        let terms = KeyTerms(meant),
-        !terms.hasOnlySubjectsAndFillers || terms.subject != nil,
-        [.controlPlane, .component(.etcd)].contains((leaf.context.terms + terms).subject)
+        let terms = KeyTerms(meant)
       else { return nil }
+
+      let hasMeaning = !terms.hasOnlySubjectsAndFillers || terms.namesClusterPart
+      let subject = (leaf.context.terms + terms).subject
+      guard hasMeaning, subject == .controlPlane || subject == .component(.etcd) else { return nil }
       return (leaf.key.text, meant)
     }
   }

@@ -28,9 +28,11 @@ package struct DescriptionReading {
     let cluster = DescribedCluster(description)
     self.cluster = cluster
     part = cluster.fragment(facts)
+
     let remainder = Remainder(
       of: description.entries, used: description.entries.isEmpty ? [] : cluster.usedText(of: part),
       machines: cluster.lists.values.flatMap(\.machines))
+    unread = remainder.parts.filter { !$0.isEmpty }
     rejected = description.spec.rejected.filter {
       !$0.entry.value.scalarSpans.contains(where: remainder.isUsed)
         && !remainder.isUsed($0.entry.key.span)
@@ -42,31 +44,38 @@ package struct DescriptionReading {
       contradictions.isEmpty ? remainder.parts.compactMap { $0.problem(in: cluster) } : []
     let typos = description.entries.filter { !HarmlessKeys.contains($0) }
       .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.compactMap(UnreadPart.missingSpace)
+    // A missing space after a colon may be the cause of the other problems, so it is reported alone.
     doubts = typos.isEmpty ? contradictions + unreadable.map(\.problem) : typos
     otherProblems = facts.problems + FlagListLimit.problems(in: [part])
-    unread = remainder.parts.filter { !$0.isEmpty }
+
     hasNodes = description.statesNodes || unreadable.contains { $0.role == .nodes }
     hasEtcd = description.statesEtcd || unreadable.contains { $0.role == .members }
   }
 
-  /// The marks for everything that was not read.
+  /// The marks for everything that was not read. If the spec's reader has rejected an entry, its mark
+  /// usually replaces those of the values inside that entry.
   package var marks: [TextMark] {
     var marks = leafMarks
-    // One mark stands for all items of a list, except that each requirement has its own.
-    var reported: Set<[String]> = []
+    var reportedPaths: Set<[String]> = []
     for entry in rejected.prefix(Self.maxExamined) {
-      let own = marks.filter { entry.covers($0.span) }
-      // Only the spec knows the values of a key such as `etcdEndpoints`.
-      let isExplained =
-        !SpecKeys.exclusiveNames.contains(entry.entry.key.text)
-        && own.contains { $0.kind != .unreadKey(nil) }
-      let isAboutMachines = ClusterSpecReader.machineKeys.contains(entry.path[0])
-      if isExplained, isAboutMachines || entry.path == ["requirements"] { continue }
-
+      if Self.isExplained(entry, by: marks) { continue }
       marks.removeAll { entry.covers($0.span) }
-      if reported.insert(entry.path).inserted || entry.isRequirement { marks.append(entry.mark) }
+
+      // One mark stands for all items of a list, except that each requirement has its own.
+      let isFirstAtPath = reportedPaths.insert(entry.path).inserted
+      if isFirstAtPath || entry.isRequirement { marks.append(entry.mark) }
     }
     return rejected.isEmpty ? marks : marks.sorted { $0.span < $1.span }
+  }
+
+  /// Returns whether a rejected entry about machines or requirements already has a warning inside it.
+  private static func isExplained(_ rejected: RejectedEntry, by marks: [TextMark]) -> Bool {
+    // Only the spec's reader can list the valid values of a key such as `etcdEndpoints`.
+    if SpecKeys.exclusiveNames.contains(rejected.entry.key.text) { return false }
+
+    let isAboutMachines = ClusterSpecReader.machineKeys.contains(rejected.path[0])
+    guard isAboutMachines || rejected.path == ["requirements"] else { return false }
+    return marks.contains { rejected.covers($0.span) && $0.kind != .unreadKey(nil) }
   }
 
   /// Whether the file is in the spec's notation. In free-form keys, a requirement outside a section of
@@ -75,44 +84,79 @@ package struct DescriptionReading {
     cluster.description.isPlainSpec || cluster.description.spec.statesNodes
   }
 
-  /// The marks for the unread leaves, one for each key.
+  /// The marks for the unread values, one for each key. A mark with a concern becomes a warning.
   private var leafMarks: [TextMark] {
     let known = UnreadPart.KnownFacts(cluster, requirements: part.stated.requirements)
+    var marks: [TextMark] = []
+    var hintsBySection: [[String]: [TextMark.Hint?]] = [:]
+    for (index, (name, leaves)) in leavesByName.enumerated() {
+      let values = leaves.map { $0.value.tree.file.text($0.value.valueSpan) }
+      var leaf = leaves[0]
+      var concern: TextMark.Concern?
+      if index == Self.maxExamined {
+        // The first key that is not examined stands for the rest, any of which could matter.
+        concern = TextMark.Concern(hint: nil, isAboutMachines: true)
+      } else if index < Self.maxExamined,
+        let first = Self.firstConcern(among: leaves, values: values, given: known)
+      {
+        leaf = first.leaf
+        concern = first.concern
+      }
+
+      // A section gets each hint once, except that every number and every requirement is reported.
+      let section = leaf.context.path
+      let sharesWarning =
+        !section.isEmpty && section.last != "requirements" && leaf.value.number == nil
+      if sharesWarning, let hint = concern.map(\.hint) {
+        if hintsBySection[section, default: []].contains(hint) { concern = nil }
+        hintsBySection[section, default: []].append(hint)
+      }
+
+      concern?.value = values.joined(separator: ", ")
+      marks.append(mark(for: leaf, named: name, concern: concern))
+    }
+    return marks + unknownColumnMarks
+  }
+
+  /// The unread values, grouped by the path of their key, in the order of the file.
+  private var leavesByName: [(key: String, value: [UnreadPart])] {
     let leaves =
       unread.prefix(Self.maxExamined).flatMap(\.leaves) + unread.dropFirst(Self.maxExamined)
-    let groups = Dictionary(grouping: leaves.filter { !$0.isEmpty }, by: \.name).sorted {
-      ($0.value[0].span, $0.key) < ($1.value[0].span, $1.key)
+    let groups = Dictionary(grouping: leaves.filter { !$0.isEmpty }, by: \.name)
+    return groups.sorted { ($0.value[0].span, $0.key) < ($1.value[0].span, $1.key) }
+  }
+
+  /// Returns the first of a key's values that could change the verdict. `values` has the text of each.
+  private static func firstConcern(
+    among leaves: [UnreadPart], values: [String], given known: UnreadPart.KnownFacts
+  ) -> (leaf: UnreadPart, concern: TextMark.Concern)? {
+    let isValueRepeated = Set(values).count < values.count
+    for leaf in leaves.prefix(maxExaminedValues) {
+      if let concern = leaf.concern(given: known, isValueRepeated: isValueRepeated) {
+        return (leaf, concern)
+      }
     }
-    let unused = cluster.description.unusedColumns.filter {
+    return nil
+  }
+
+  private func mark(for leaf: UnreadPart, named name: String, concern: TextMark.Concern?)
+    -> TextMark
+  {
+    var concern = concern
+    if !usesSpecNotation, !leaf.isInRequirementsSection { concern?.isRequirement = false }
+
+    var mark = TextMark(
+      kind: .unreadKey(concern), span: leaf.span, text: name, isInUnitOrManifest: false)
+    mark.isIncidental = concern == nil && !leaf.mentionsFaultTolerance
+    return mark
+  }
+
+  /// The marks for the columns of a server list whose headings are neither known nor harmless.
+  private var unknownColumnMarks: [TextMark] {
+    let columns = cluster.description.unusedColumns.filter {
       !HarmlessKeys.contains($0) && ServerColumn(heading: $0.key.text) == nil
         && KeyTerms($0.key.text) == nil
     }
-    // One warning covers the leaves of a section that need the same form.
-    var reported: [[String]: [TextMark.Hint?]] = [:]
-    return groups.enumerated().map { index, group in
-      var leaf = group.value[0]
-      let values = group.value.map { $0.value.tree.file.text($0.value.valueSpan) }
-      // The first key that is not examined stands for the rest, any of which could matter.
-      var concern =
-        index == Self.maxExamined ? TextMark.Concern(hint: nil, isAboutMachines: true) : nil
-      for other in group.value.prefix(Self.maxExaminedValues)
-      where index < Self.maxExamined && concern == nil {
-        concern = other.concern(given: known, isValueRepeated: Set(values).count < values.count)
-        if concern != nil { leaf = other }
-      }
-      let isStatedRequirement = leaf.context.path.last == "requirements"
-      if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil,
-        !isStatedRequirement
-      {
-        if reported[leaf.context.path, default: []].contains(hint) { concern = nil }
-        reported[leaf.context.path, default: []].append(hint)
-      }
-      if !usesSpecNotation, !leaf.isInRequirementsSection { concern?.isRequirement = false }
-      concern?.value = values.joined(separator: ", ")
-      var mark = TextMark(
-        kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)
-      mark.isIncidental = concern == nil && !leaf.mentionsFaultTolerance
-      return mark
-    } + unused.compactMap(\.key.located).map(TextMark.init(unread:))
+    return columns.compactMap(\.key.located).map(TextMark.init(unread:))
   }
 }

@@ -38,24 +38,31 @@ enum HarmlessKeys {
     return !isRequiredBackup && contains(entry)
   }
 
+  /// Returns whether an entry, such as `owner: platform`, can be ignored without a warning.
   static func contains(_ entry: DescriptionReader.Entry) -> Bool {
     let key = entry.key.text
     // A key that only holds a YAML anchor counts wherever an alias refers to it.
     let isAnchor =
       (key.hasPrefix("_") || key.hasPrefix(".")) && entry.value.span != entry.value.bodySpan
     if key.hasPrefix("x-") || isAnchor { return true }
+
+    // A flag or a requirement matters, whatever other words it has.
     let words = KeyTerms.words(of: key).map(\.inLowercase)
     guard !key.hasPrefix("-"), !words.contains(where: DescriptionReader.isSurvivalVerb) else {
       return false
     }
-    func has(_ list: Set<String>) -> Bool {
-      words.contains {
-        list.contains($0) || $0.hasSuffix("s") && list.contains(String($0.dropLast()))
+
+    func hasWord(in list: Set<String>) -> Bool {
+      words.contains { word in
+        list.contains(word) || (word.hasSuffix("s") && list.contains(String(word.dropLast())))
       }
     }
-    return has(sections)
-      || has(topics) && KeyTerms.ifLastWordIsKnown(key) == nil
-        && UnreadPart.suggestedType(ofKey: key) == nil
-      || entry.value.kind == .scalar && values.contains(words.suffix(2).joined())
+    if hasWord(in: sections) { return true }
+    if hasWord(in: topics) {
+      let endsInPartOrDomain =
+        KeyTerms.ifLastWordIsKnown(key) != nil || UnreadPart.suggestedType(ofKey: key) != nil
+      if !endsInPartOrDomain { return true }
+    }
+    return entry.value.kind == .scalar && values.contains(words.suffix(2).joined())
   }
 }

@@ -33,16 +33,22 @@ package struct Remainder {
       || value.writtenEntries.contains { isUsed($0.key.span) || isPartlyUsed($0.value) }
   }
 
+  /// Counts the used values of an entry, and records the others as unread.
   private mutating func visit(_ entry: DescriptionReader.Entry, in outer: UnreadPart.Context) {
     let isKeyUsed = isUsed(entry.key.span)
     let isPartlyUsed = isKeyUsed || isPartlyUsed(entry.value)
     if !isPartlyUsed, HarmlessKeys.contains(entry, below: outer.path) { return }
-    let terms = KeyTerms(entry.key.text)
+
     // A key may be a statement itself: `external_etcd: true`, or a host without a value.
-    if isKeyUsed, entry.value.isNull || terms != nil && entry.value.boolean != nil {
-      return usedCount += 1
+    let terms = KeyTerms(entry.key.text)
+    let isKnownKey = terms != nil
+    if isKeyUsed, entry.value.isNull || (isKnownKey && entry.value.boolean != nil) {
+      usedCount += 1
+      return
     }
-    guard terms != nil || isPartlyUsed else {
+
+    // An unknown key with nothing used below it is reported as a whole.
+    guard isKnownKey || isPartlyUsed else {
       let isHarmless =
         entry.value.kind == .mapping
         && entry.value.entries.allSatisfy { HarmlessKeys.contains($0, below: [entry.key.text]) }
@@ -51,14 +57,20 @@ package struct Remainder {
       }
       return
     }
-    if entry.key.text.hasPrefix("x-") && !isKeyUsed
-      || entry.value.span != entry.value.bodySpan && HarmlessKeys.contains(entry)
-    {
-      return
-    }
+
+    // A template is checked where an alias refers to it.
+    let isExtensionKey = entry.key.text.hasPrefix("x-") && !isKeyUsed
+    let hasAnchorOrTag = entry.value.span != entry.value.bodySpan
+    if isExtensionKey || (hasAnchorOrTag && HarmlessKeys.contains(entry)) { return }
+
     var inner = outer
     inner.terms = outer.terms + (terms ?? KeyTerms())
-    if terms != nil || !isKeyUsed { inner.path.append(entry.key.text) } else { usedCount += 1 }
+    let namesMachineOrDomain = isKeyUsed && !isKnownKey
+    if namesMachineOrDomain {
+      usedCount += 1
+    } else {
+      inner.path.append(entry.key.text)
+    }
     visit(entry.value, under: entry.key, outer: outer, inner: inner)
   }
 
@@ -68,7 +80,11 @@ package struct Remainder {
   ) {
     var inner = inner
     inner.list = lists[node.span] ?? inner.list
-    if node.kind != .scalar, used.covers(node.span) { return usedCount += 1 }
+    if node.kind != .scalar, used.covers(node.span) {
+      usedCount += 1
+      return
+    }
+
     switch node.kind {
     case .mapping:
       // The keys of an unread `zones: {a: 2, b: 1}` are values.
@@ -78,16 +94,21 @@ package struct Remainder {
       for entry in node.entries { visit(entry, in: inner) }
     case .sequence:
       for item in node.items { visit(item, under: key, outer: outer, inner: inner) }
-    case .scalar
-    where node.text.hasPrefix("--") || node.text.hasSubstring("--") && isUsed(node.span):
+    case .scalar where isCommandLine(node):
       visitArguments(of: node, under: key, outer: outer, inner: inner)
+    case .scalar where isUsed(node.span):
+      usedCount += 1
     case .scalar:
-      if isUsed(node.span) { return usedCount += 1 }
       parts.append(UnreadPart(key: key, value: node, context: outer))
     }
   }
 
-  /// Accounts for each word of a command line.
+  /// Returns whether a string starts with a flag, or has one and was at least partly read.
+  private func isCommandLine(_ node: DataNode) -> Bool {
+    node.text.hasPrefix("--") || (node.text.hasSubstring("--") && isUsed(node.span))
+  }
+
+  /// Accounts for each word of a command line. The value of an unread flag is not reported separately.
   private mutating func visitArguments(
     of node: DataNode, under key: DataNode, outer: UnreadPart.Context, inner: UnreadPart.Context
   ) {

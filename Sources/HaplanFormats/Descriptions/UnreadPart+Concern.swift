@@ -57,11 +57,13 @@ extension UnreadPart {
   /// The terms of the key, or of its ending if it has unknown words.
   private var terms: KeyTerms? { KeyTerms(key.text) ?? KeyTerms.ifLastWordIsKnown(key.text) }
 
+  /// Whether the entry is in a section that is unrelated to the control plane, such as `dns`.
   private var isAboutAnotherTopic: Bool {
     // `backup_masters` are masters, although `backup` is another topic.
     let keys = context.path + (terms?.subject == .controlPlane ? [] : [key.text])
-    // Whatever its topic, an entry of the cluster's own `requirements` is one.
-    return keys.prefix { $0 != "requirements" }.contains { Section(key: $0) == .foreign }
+    // Anything below `requirements` is a requirement, whatever its topic.
+    let keysAboveRequirements = keys.prefix { $0 != "requirements" }
+    return keysAboveRequirements.contains { Section(key: $0) == .foreign }
   }
 
   private var isFlag: Bool { flag != nil || (context.terms.has(.flags) && value.kind != .mapping) }
@@ -162,6 +164,7 @@ extension UnreadPart {
 
   // MARK: Near misses
 
+  /// The correct spelling, if the key or the kind of load balancer in the value has a typo.
   var spellingHint: TextMark.Hint? {
     if let respelledRequirementKey { return .spelling(respelledRequirementKey) }
     if KeyTerms(key.text) != nil {

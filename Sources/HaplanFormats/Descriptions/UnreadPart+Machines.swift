@@ -11,14 +11,14 @@ extension UnreadPart {
 
   /// Returns the failure-domain type that a key such as `tor_switch` or `esx_id` suggests.
   static func suggestedType(ofKey key: String) -> DomainType? {
-    MachineRow.types(of: key).first
-      ?? KeyTerms.words(of: key).map(\.inLowercase).last {
-        !["id", "name", "no", "number"].contains($0)
-      }
-      .flatMap {
-        DomainType.suggested(by: $0)
-          ?? DomainType.suggested(by: String($0.dropLast($0.hasSuffix("s") ? 1 : 0)))
-      }
+    if let type = MachineRow.types(of: key).first { return type }
+
+    let words = KeyTerms.words(of: key).map(\.inLowercase)
+    guard let noun = words.last(where: { !["id", "name", "no", "number"].contains($0) }) else {
+      return nil
+    }
+    let singular = noun.hasSuffix("s") ? String(noun.dropLast()) : noun
+    return DomainType.suggested(by: noun) ?? DomainType.suggested(by: singular)
   }
 
   /// Returns example YAML if the entry gives a machine's state, or a failure domain that several machines share.
@@ -30,13 +30,16 @@ extension UnreadPart {
 
     let mayBeDomain =
       namesMachine ? groupsMachines : placesSeveralMachines(isValueRepeated: isValueRepeated)
-    guard mayBeDomain else { return nil }
-    // A type without synonyms, such as `city`, is not read as a key, so `site` is suggested instead.
-    return keys.reversed().firstResult(Self.suggestedType).map {
-      "{name: m1, \($0.synonyms.isEmpty ? "site" : $0.name): a}"
+    guard mayBeDomain, let type = keys.reversed().firstResult(Self.suggestedType) else {
+      return nil
     }
+
+    // A type without synonyms, such as `city`, is not read as a key, so `site` is suggested instead.
+    let domainKey = type.synonyms.isEmpty ? "site" : type.name
+    return "{name: m1, \(domainKey): a}"
   }
 
+  /// Returns whether the keys or the value suggest that a machine is out of service, as `drained` does.
   private func statesTrouble(under keys: [String]) -> Bool {
     if MachineState(key: key.text, value: value.text) != nil { return true }
     let words = keys.flatMap(KeyTerms.words).map(\.inLowercase) + valueWords
@@ -49,6 +52,8 @@ extension UnreadPart {
   /// Whether an entry that names a machine has the form `esx1: [m1, m2]` or `hosts: {m1: esx1}`.
   private var groupsMachines: Bool { value.count > 1 || (value.isString && !context.path.isEmpty) }
 
+  /// Returns whether an entry that names no machine may give a failure domain that several share. In a
+  /// list of machines, that takes a repeated value that is not a role.
   private func placesSeveralMachines(isValueRepeated: Bool) -> Bool {
     if context.list != nil { return isValueRepeated && RoleWords.roles(in: value.text) == nil }
     // A key beside a count of machines applies to them all. One shared rack matters, unlike one

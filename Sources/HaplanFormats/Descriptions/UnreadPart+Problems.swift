@@ -11,15 +11,21 @@ extension UnreadPart {
     guard node.kind == .scalar, node.style == .plain, let colon = node.text.firstIndex(of: ":")
     else { return nil }
     let key = String(node.text[..<colon])
-    let rest = node.text[colon...]
-    let terms = KeyTerms(key)
-    let isStatement =
-      entry.value.isNull
-      ? terms != nil || Int(rest.dropFirst()) ?? 0 < 80 && IPAddress.parse(node.text) == nil
-      : terms?.hasOnly(.count, .layout) == true && terms?.hasOnlySubjectsAndFillers == false
-        || terms?.timing != nil
-    guard isStatement, !rest.hasPrefix("://"), key.allSatisfy({ $0.isLetter || "-_".contains($0) })
-    else { return nil }
+    let afterColon = node.text[colon...].dropFirst()
+    let isURL = afterColon.hasPrefix("//")
+    guard !isURL, key.allSatisfy({ $0.isLetter || "-_".contains($0) }) else { return nil }
+
+    if entry.value.isNull {
+      // An unknown key may be a host with a port, as in `{lb:6443}`, or an IPv6 address.
+      let hasPort = (Int(afterColon) ?? 0) >= 80
+      if KeyTerms(key) == nil, hasPort || IPAddress.parse(node.text) != nil { return nil }
+    } else {
+      // A string such as `etcd:2379` is valid, so only the key of a count, a type or a timing is a typo.
+      guard let terms = KeyTerms(key) else { return nil }
+      let isCountOrType = terms.hasOnly(.count, .layout) && !terms.hasOnlySubjectsAndFillers
+      guard isCountOrType || terms.timing != nil else { return nil }
+    }
+
     return InputProblem(
       "add a space after the colon; without it, YAML does not read `\(key.prefix(60))` as a key",
       node.span)
@@ -123,9 +129,7 @@ extension UnreadPart {
     }
     // The nodes' `datastore` may be where a hypervisor keeps their disks.
     let mayBeVMStorage = key.textEquals("datastore") && context.terms.subject == .controlPlane
-    guard nearestTopology != nil || !cluster.description.statesEtcd && !mayBeVMStorage else {
-      return nil
-    }
+    if nearestTopology == nil, cluster.description.statesEtcd || mayBeVMStorage { return nil }
 
     // One word cannot replace a phrase such as `not stacked`.
     let hint = words.count == 1 ? Spelling.hint(nearestTopology) : ""

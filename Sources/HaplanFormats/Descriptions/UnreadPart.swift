@@ -19,12 +19,15 @@ package struct UnreadPart {
   /// The flag, if the part is one word of a command line.
   var flag: Located<String>?
 
-  /// The path of the key, which includes no value.
+  /// The name to report: the flag, or the key with up to two keys above it. It never includes a value.
   var name: String {
-    let keys =
-      flag.map { [$0.value] } ?? context.path.suffix(2).dropFirst(isColumn ? 1 : 0) + [key.text]
-    return keys.map { String($0.withoutCredentials.prefix { $0 != "=" }.prefix(60)) }.joined(
-      separator: ".")
+    func withoutValue(_ key: String) -> String {
+      String(key.withoutCredentials.prefix { $0 != "=" }.prefix(60))
+    }
+    if let flag { return withoutValue(flag.value) }
+
+    let parentKeys = isColumn ? [] : Array(context.path.suffix(2))
+    return (parentKeys + [key.text]).map(withoutValue).joined(separator: ".")
   }
 
   /// Whether the key is a column of a server list, which needs no path.
@@ -32,40 +35,47 @@ package struct UnreadPart {
 
   /// The place to report: the value if the key is known, and otherwise the key.
   var span: Span {
-    flag?.span ?? (value.isNonEmptyScalar && KeyTerms(key.text) != nil ? value.valueSpan : key.span)
+    if let flag { return flag.span }
+    return value.isNonEmptyScalar && KeyTerms(key.text) != nil ? value.valueSpan : key.span
   }
 
   /// Whether the key is about machines, their placement, latency, failover or a requirement.
   var mentionsFaultTolerance: Bool {
-    let path = (context.path.suffix(1) + [key.text]).flatMap(KeyTerms.words).map(\.inLowercase)
-    let isRequirement = path.contains { word in
-      DescriptionReader.isSurvivalVerb(word)
-        || ["ha", "availab", "redundan", "failover", "require", "quorum"].contains {
-          $0.count > 2 ? word.hasPrefix($0) : word == $0
-        }
-    }
-    let last = KeyTerms.words(of: key.text).last.flatMap { KeyTerms($0) }
-    // Such a number may count machines: `regions: {north: 2}`.
-    let section = context.path.last.flatMap { KeyTerms($0) }
-    let types = DomainType.known.map(\.name)
-    let level = context.path.last.flatMap { DomainType.meant(by: $0, among: types) }
-    let mayCount =
-      value.number.map((0...9).contains) == true && last == nil
-      && (level != nil || section?.has(.kubernetes) == true || section?.subject != nil)
+    let words = (context.path.suffix(1) + [key.text]).flatMap(KeyTerms.words).map(\.inLowercase)
+    if words.contains(where: Self.isAboutAvailability) { return true }
+
     // A time in milliseconds is a latency or a timer, and either can decide an election.
-    let isLatency =
-      path.contains(where: ["rtt", "latency", "roundtrip", "trip"].contains)
-      || (value.text.first?.isNumber == true && value.text.hasSuffix("ms"))
-    return isRequirement || mayCount || isLatency
-      || (last?.terms ?? []).contains { term in
-        switch term {
-        case .subject, .machines, .count, .address, .endpoint, .vip, .role, .learner, .voting,
-          .witness,
-          .backends, .topology, .domain, .election, .timing:
-          true
-        default: false
-        }
+    let namesLatency = words.contains(where: ["rtt", "latency", "roundtrip", "trip"].contains)
+    let isMilliseconds = value.text.first?.isNumber == true && value.text.hasSuffix("ms")
+    if namesLatency || isMilliseconds { return true }
+
+    guard let lastWord = KeyTerms.words(of: key.text).last, let meaning = KeyTerms(lastWord) else {
+      return mayCountMachines
+    }
+    return meaning.terms.contains { term in
+      switch term {
+      case .subject, .machines, .count, .address, .endpoint, .vip, .role, .learner, .voting,
+        .witness, .backends, .topology, .domain, .election, .timing:
+        true
+      default: false
       }
+    }
+  }
+
+  private static func isAboutAvailability(_ word: String) -> Bool {
+    if word == "ha" || DescriptionReader.isSurvivalVerb(word) { return true }
+    return ["availab", "redundan", "failover", "require", "quorum"].contains(where: word.hasPrefix)
+  }
+
+  /// Whether the value is a small number in a section about the cluster or its failure domains, as in
+  /// `regions: {north: 2}`.
+  private var mayCountMachines: Bool {
+    guard let number = value.number, (0...9).contains(number), let section = context.path.last
+    else { return false }
+    if DomainType.meant(by: section, among: DomainType.known.map(\.name)) != nil { return true }
+
+    guard let sectionTerms = KeyTerms(section) else { return false }
+    return sectionTerms.has(.kubernetes) || sectionTerms.namesClusterPart
   }
 
   var isEmpty: Bool { value.kind == .scalar ? !value.isNonEmptyScalar : value.count == 0 }
@@ -73,18 +83,19 @@ package struct UnreadPart {
   /// The values below the key that are not harmless, each with the keys above it.
   var leaves: [UnreadPart] {
     let mappings = ([value] + value.children).filter { $0.kind == .mapping }
-    let own = KeyTerms(key.text)
+    let keyTerms = KeyTerms(key.text)
     // The keys below a failure-domain type are names, and a typo is the cause of everything below it.
-    guard flag == nil, !mappings.isEmpty, own?.level == nil, spellingHint == nil else {
+    guard flag == nil, !mappings.isEmpty, keyTerms?.domainType == nil, spellingHint == nil else {
       return [self]
     }
+
     var inner = context
     inner.path.append(key.text)
-    inner.terms = context.terms + (own ?? KeyTerms.ifLastWordIsKnown(key.text) ?? KeyTerms())
-    return mappings.flatMap(\.entries).filter { !HarmlessKeys.contains($0, below: inner.path) }
-      .flatMap {
-        UnreadPart(key: $0.key, value: $0.value, context: inner).leaves
-      }
+    inner.terms = context.terms + (keyTerms ?? KeyTerms.ifLastWordIsKnown(key.text) ?? KeyTerms())
+    let entries = mappings.flatMap(\.entries).filter {
+      !HarmlessKeys.contains($0, below: inner.path)
+    }
+    return entries.flatMap { UnreadPart(key: $0.key, value: $0.value, context: inner).leaves }
   }
 
   /// Returns the entries below a node at any depth, apart from the harmless ones.
