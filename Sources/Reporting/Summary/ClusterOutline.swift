@@ -18,7 +18,7 @@ extension Cluster {
     if let endpoint, !balancers.contains(where: { $0.vip?.value == endpoint.value }) {
       parts.append("endpoint \(endpoint.value)")
     }
-    parts += [kubernetesVersion.map { "Kubernetes \($0.value)" }].compactMap(\.self)
+    if let kubernetesVersion { parts.append("Kubernetes \(kubernetesVersion.value)") }
     return parts.joined(separator: ", ")
   }
 
@@ -31,12 +31,15 @@ extension Cluster {
     if !controlPlaneNodes.isEmpty, isControlPlaneComplete || !stated.hasScriptAsNode {
       parts.append((isControlPlaneComplete ? "" : "at least ") + nodesOutline)
     }
-    let isAssumed = stated.guesses.contains { [.embeddedEtcd, .localDatastore].contains($0.value) }
-    if !isAssumed,
-      etcd.isComplete && !etcd.members.isEmpty || etcd.topology != nil || datastoreName != nil
-    {
+
+    let isDatastoreAssumed = stated.guesses.contains {
+      [.embeddedEtcd, .localDatastore].contains($0.value)
+    }
+    let hasMemberList = etcd.isComplete && !etcd.members.isEmpty
+    if !isDatastoreAssumed, hasMemberList || etcd.topology != nil || datastoreName != nil {
       parts.append(datastoreOutline)
     }
+
     parts += accessOutline
     return parts.isEmpty ? nil : parts.joined(separator: ", ")
   }
@@ -64,17 +67,25 @@ extension Cluster {
       + spread(controlPlaneNodes.flatMap(\.domains))
   }
 
+  /// The datastore as a phrase, such as `stacked etcd` or `5 external etcd members in 3 zones`.
   private var datastoreOutline: String {
     if let other = stated.otherDatastore { return other.value }
-    let (placement, store) = (placement(of: etcd), usesDqlite ? "dqlite" : "etcd")
-    let isMixed = placement == .mixed
-    let kind = usesDqlite || isMixed || placement == .unknown ? "" : "\(placement.rawValue) "
-    guard etcd.isComplete, placement != .stacked || etcd.members.count != controlPlaneNodes.count
-    else { return kind + store }
-    let stacked = etcd.members.count { $0.node.map { nodes[$0].isControlPlane } == true }
-    return Words.counted(etcd.members.count, "\(kind)\(store) member")
-      + spread(etcd.members.flatMap { places($0.domains, on: $0.node) })
-      + (isMixed ? " (\(stacked) stacked)" : "")
+
+    let placement = placement(of: etcd)
+    let omitsPlacement = usesDqlite || placement == .mixed || placement == .unknown
+    let adjective = omitsPlacement ? "" : "\(placement.rawValue) "
+    let store = adjective + (usesDqlite ? "dqlite" : "etcd")
+    guard etcd.isComplete else { return store }
+
+    // With a member on each node, the member count would only repeat the node count.
+    if placement == .stacked, etcd.members.count == controlPlaneNodes.count { return store }
+
+    let domains = etcd.members.flatMap { places($0.domains, on: $0.node) }
+    let members = Words.counted(etcd.members.count, "\(store) member") + spread(domains)
+    guard placement == .mixed else { return members }
+
+    let stackedCount = etcd.members.compactMap(\.node).count { nodes[$0].isControlPlane }
+    return "\(members) (\(stackedCount) stacked)"
   }
 
   /// The VIPs, or else the load balancers, and the endpoint if it is another address.
@@ -97,10 +108,14 @@ extension Cluster {
     return parts
   }
 
+  /// Returns a suffix such as ` in zone a` or ` in 3 zones`, preferably for the main failure-domain
+  /// type. It is empty if there are no domains.
   private func spread(_ domains: [FailureDomain]) -> String {
-    let order = [mainLevel].compactMap(\.self) + levels
-    guard let level = order.first(where: { level in domains.contains { $0.level == level } })
-    else { return "" }
+    var candidates = levels
+    if let mainLevel { candidates.insert(mainLevel, at: 0) }
+    let usedLevels = domains.map(\.level)
+    guard let level = candidates.first(where: usedLevels.contains) else { return "" }
+
     let names = domains.filter { $0.level == level }.flatMap(\.names).uniqued
     return names.count == 1
       ? " in \(Words.named(DomainType(level).noun, names))"

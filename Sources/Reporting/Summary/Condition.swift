@@ -23,7 +23,10 @@ package struct Condition: Hashable, Sendable {
 extension Cluster {
   /// The counts that the cluster's figures depend on and that no file states.
   package var conditions: [Condition] {
-    [controlPlaneCondition, etcdCondition].compactMap(\.self)
+    var conditions: [Condition] = []
+    if let controlPlaneCondition { conditions.append(controlPlaneCondition) }
+    if let etcdCondition { conditions.append(etcdCondition) }
+    return conditions
   }
 
   private var controlPlaneCondition: Condition? {
@@ -48,12 +51,14 @@ extension Cluster {
   /// The output that lists all control-plane nodes. The controllers of k0s are not nodes unless they
   /// run workloads.
   var nodeListing: Listing {
-    formats.contains(.terraform) ? .terraform : runs(.k0s) ? .k0sMembers : .nodes
+    if formats.contains(.terraform) { return .terraform }
+    return runs(.k0s) ? .k0sMembers : .nodes
   }
 
   /// The output that lists the etcd members.
   var memberListing: Listing {
-    runs(.k0s) ? .k0sMembers : runs(.talos) ? .talosMembers : .members
+    if runs(.k0s) { return .k0sMembers }
+    return runs(.talos) ? .talosMembers : .members
   }
 
   private func runs(_ distribution: ManagingTool) -> Bool {

@@ -7,6 +7,7 @@ internal import Syntax
 struct Evidence {
   private(set) var assumed: [Assumption] = []
   private(set) var unknown: [Unknown] = []
+  /// The missing facts that no input or requirement asks about.
   private(set) var unasked: [Unknown] = []
 
   private let assessment: Assessment
@@ -31,9 +32,11 @@ struct Evidence {
       unknown.append(.flags(release: release.name, covered: release.covered))
     }
     assumed += cluster.stated.guesses.map(\.value)
+
     // The remaining facts qualify a claim of survival, so they matter only if there is one.
     let working = assessment.onceStarted ?? assessment
-    guard cluster.isControlPlaneComplete, working.machineTolerance ?? 0 > 0 else { return }
+    guard cluster.isControlPlaneComplete, working.survivesAnyMachine else { return }
+
     assumed += cluster.datastoreAssumptions.filter { !assumed.contains($0) }
     addClientAccess(working)
     addDomains(working)
@@ -47,7 +50,8 @@ struct Evidence {
 
   private mutating func addCounts() {
     assumed += cluster.conditions.compactMap(\.assumption)
-    assumed += [assessment.assumedLeaseTimings].compactMap(\.self)
+    if let leaseTimings = assessment.assumedLeaseTimings { assumed.append(leaseTimings) }
+
     guard !cluster.isControlPlaneComplete else { return }
     if assessment.isEtcdOnly {
       unknown.append(.apiServers)
@@ -61,39 +65,52 @@ struct Evidence {
     let missingFacts = cluster.missingFacts.filter { gap in
       // The datastore has a line of its own, and the version affects no tolerance by itself.
       let isCovered =
-        gap.topic == .datastore && cluster.datastoreName != nil || gap.topic == .dqlite
+        (gap.topic == .datastore && cluster.datastoreName != nil) || gap.topic == .dqlite
       let isSettled = gap.evaluation != nil && !cluster.unevaluated.contains(gap)
       return !isCovered && !isSettled && gap.topic != .kubernetesVersion && !headline.isReason(gap)
     }
     let gaps = missingFacts.uniqued(by: \.message)
-    let isLong = gaps.count > Self.maxMissingFacts + 1
-    unknown += gaps.prefix(isLong ? Self.maxMissingFacts : .max).map { .input($0) }
-    if isLong { unknown.append(.moreInputs(gaps.count - Self.maxMissingFacts)) }
+
+    // A line that says "1 more" would take as much room as the gap itself.
+    if gaps.count > Self.maxMissingFacts + 1 {
+      unknown += gaps.prefix(Self.maxMissingFacts).map { .input($0) }
+      unknown.append(.moreInputs(gaps.count - Self.maxMissingFacts))
+    } else {
+      unknown += gaps.map { .input($0) }
+    }
   }
 
+  /// Adds the assumption or the missing fact about the path from clients to the API servers.
   private mutating func addClientAccess(_ working: Assessment) {
     if cluster.isEndpointExternal, let node = cluster.endpointNode {
       assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
     }
     guard let gap = working.missingClientAccessFact else { return }
-    guard !working.coversClientAccess else {
-      return assumed.append(working.assumedSharedAddress ?? .clientAccess(gap))
+
+    if working.coversClientAccess {
+      assumed.append(working.assumedSharedAddress ?? .clientAccess(gap))
+    } else if let assumption = working.assumedClientAccess?.assumption {
+      assumed.append(assumption)
+    } else if working.entryPoint.isUncounted {
+      unknown.append(.balancerRedundancy)
+    } else {
+      let balancerCount = cluster.balancers.count { $0.kind != .nodeLocal }
+      let hasNoBalancer = balancerCount == 0 && working.entryPoint.isComplete
+      unknown.append(hasNoBalancer ? .endpoint : .clientAccess(balancersFound: balancerCount))
     }
-    if let assumption = working.assumedClientAccess?.assumption {
-      return assumed.append(assumption)
-    }
-    guard !working.entryPoint.isUncounted else { return unknown.append(.balancerRedundancy) }
-    let found = cluster.balancers.count { $0.kind != .nodeLocal }
-    let hasNone = found == 0 && working.entryPoint.isComplete
-    unknown.append(hasNone ? .endpoint : .clientAccess(balancersFound: found))
   }
 
+  /// Adds the missing fact, if any, that leaves the tolerance for failure domains unknown.
   private mutating func addDomains(_ working: Assessment) {
     guard let level = cluster.mainLevel else {
-      guard cluster.mentionsFailureDomains else { return unasked.append(.zones) }
-      if cluster.unevaluated.contains(where: \.isAboutDomains) { return }
-      return unknown.append(.zones)
+      if !cluster.mentionsFailureDomains {
+        unasked.append(.zones)
+      } else if !cluster.unevaluated.contains(where: \.isAboutDomains) {
+        unknown.append(.zones)
+      }
+      return
     }
+
     let row = working.tolerance(of: .controlPlane, against: .domain(level))
     guard row?.tolerance.proven == nil else { return }
     let names = working.unplaced(at: level).map(\.name)

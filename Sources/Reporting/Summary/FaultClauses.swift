@@ -33,7 +33,8 @@ struct FaultClauses {
     let domains = points.independentDomains.map { phrase(forOneOf: [$0]) }
     if domains.isEmpty { return clause }
 
-    let auxiliary = isConditional ? "would" : domains.count > 1 ? "are" : "is"
+    let presentTense = domains.count > 1 ? "are" : "is"
+    let auxiliary = isConditional ? "would" : presentTense
     return "\(clause), and so \(auxiliary) \(Words.few(domains, limit: Self.maxNames))"
   }
 

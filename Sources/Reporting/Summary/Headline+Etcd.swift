@@ -38,7 +38,8 @@ extension Headline {
   }
 
   var etcdTolerance: String {
-    let (voters, tolerance) = (cluster.etcd.voters.count, cluster.etcd.tolerance)
+    let voters = cluster.etcd.voters.count
+    let tolerance = cluster.etcd.tolerance
     let noun = voters < cluster.etcd.members.count ? "voting member" : "member"
     if tolerance > 0 {
       return "etcd survives the loss of any \(tolerance) of its \(voters) \(noun)s"

@@ -29,6 +29,7 @@ extension Headline {
       var demand = Demand(predicate: result.demand, loss: result.loss)
       guard let failure = outcome.onlyFailure else { return demand }
 
+      // The headline already ends with the noun: "the loss of any 1 machine, but must survive 2".
       if failure.failureClass == .machine, isSurvival, survivedDomains.isEmpty {
         return Demand(predicate: "survive \(failure.count)")
       }
@@ -39,11 +40,14 @@ extension Headline {
 
   var title: String { Self.title(headline, demands: demands, isSurvival: isSurvival) }
 
+  /// Appends the unmet requirements to a headline, as in `…, but must survive the loss of any 1 zone`.
+  /// A requirement whose failure the headline already names only adds `(required)`.
   static func title(_ headline: String, demands: [Demand], isSurvival: Bool) -> String {
     let marked = headline + (demands.contains(where: \.isInHeadline) ? " (required)" : "")
     let others = demands.filter { !$0.isInHeadline }
     if others.isEmpty { return marked }
 
+    // All losses share one predicate, at the position of the first.
     var predicates = others.filter { $0.loss == nil }.map(\.predicate)
     if let position = others.firstIndex(where: { $0.loss != nil }) {
       let losses = Words.listed(others.compactMap(\.loss), "or")

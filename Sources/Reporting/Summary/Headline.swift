@@ -85,7 +85,7 @@ struct Headline {
   }
 
   private var claimsMachineTolerance: Bool {
-    claim == .outcome && assessment.machineTolerance ?? 0 > 0
+    claim == .outcome && assessment.survivesAnyMachine
       && assessment.status(of: .controlPlane) == .works
   }
 
@@ -105,7 +105,7 @@ struct Headline {
 
   /// Whether the title starts with a verb whose subject is the cluster.
   private var isPredicate: Bool {
-    claim == .outcome && outage == nil && assessment.machineTolerance ?? 0 > 0
+    claim == .outcome && outage == nil && assessment.survivesAnyMachine
       && includesClientAccess
   }
 
@@ -118,24 +118,27 @@ struct Headline {
 
   /// The title as a clause with a subject of its own.
   var clause: String {
+    if isPredicate { return "the cluster \(title)" }
+
     let isFault = claim == .outcome && (outage != nil || assessment.machineTolerance == 0)
-    return (isPredicate ? "the cluster " : isFault ? "the cluster is " : "") + title
+    return isFault ? "the cluster is \(title)" : title
   }
 
   /// Returns whether the headline itself reports that this fact is missing.
   func reports(_ gap: MissingFact) -> Bool {
-    isReason(gap)
-      || claim == .missingTopology && gap.topic == .nodeCount && cluster.controlPlaneNodes.isEmpty
+    if isReason(gap) { return true }
+    return claim == .missingTopology && gap.topic == .nodeCount && cluster.controlPlaneNodes.isEmpty
   }
 
   /// Returns whether a missing fact is the reason that the headline gives for an unknown tolerance.
   func isReason(_ gap: MissingFact) -> Bool {
     switch claim {
-    case .hidden(let own): return own.message == gap.message
+    case .hidden(let reportedGap): return reportedGap.message == gap.message
     case .outcome:
       let status = assessment.status(of: .controlPlane)
       let row = assessment.tolerance(of: .controlPlane, against: .machine)
-      let reason = status == .works && row?.figures == nil ? row?.reason : status.reason
+      let isOnlyToleranceUnknown = status == .works && row?.figures == nil
+      let reason = isOnlyToleranceUnknown ? row?.reason : status.reason
       return reason == gap.message
     default: return gap == unevaluatedCount
     }
@@ -173,14 +176,16 @@ struct Headline {
         isConditional: true)
       return Summary.Line(label: label, text: text)
     }
+
     guard let supposed = assessment.typicalTopology?.assessment else { return nil }
-    guard Headline(supposed).componentsFailingToStart != nil else {
-      return Summary.Line(label: label, text: Headline(supposed).outcome(isConditional: true))
+    let supposedHeadline = Headline(supposed)
+    if supposedHeadline.componentsFailingToStart == nil {
+      return Summary.Line(label: label, text: supposedHeadline.outcome(isConditional: true))
     }
+
     guard let fixed = supposed.onceStarted, fixed.machineTolerance != nil else { return nil }
-    return Summary.Line(
-      label: label,
-      text: "\(Headline(fixed).outcome(isConditional: true)), once the errors are fixed")
+    let fixedOutcome = Headline(fixed).outcome(isConditional: true)
+    return Summary.Line(label: label, text: "\(fixedOutcome), once the errors are fixed")
   }
 
   /// The input that may give the number of nodes, if there is one that haplan does not evaluate.
@@ -192,13 +197,16 @@ struct Headline {
   private var missingTopology: String {
     if cluster.isControlPlaneComplete { return "no file says where etcd runs" }
     let count = cluster.controlPlaneNodes.count
-    return count == 0 || cluster.stated.hasScriptAsNode
-      ? unevaluatedCount?.message ?? "no file gives the number of control-plane nodes"
-      : "found only \(Words.counted(count, "control-plane node"))"
+    if count > 0, !cluster.stated.hasScriptAsNode {
+      return "found only \(Words.counted(count, "control-plane node"))"
+    }
+    return unevaluatedCount?.message ?? "no file gives the number of control-plane nodes"
   }
 
   // MARK: A complete control plane
 
+  /// Returns the outage, the single points of failure, or the failures that are survived. With
+  /// `isConditional`, it uses "would", for a topology that is only supposed.
   private func outcome(isConditional: Bool = false) -> String {
     switch assessment.status(of: .controlPlane) {
     case .down: return "\(isConditional ? "it would be " : "")down: \(outageCause)"
@@ -228,7 +236,7 @@ struct Headline {
   /// The claim on machines, narrowed to the components that the input covers.
   private func survives(machines: Int, coversClientAccess: Bool, isConditional: Bool) -> String {
     let loss = "the loss of any " + Words.counted(machines, "machine")
-    guard !coversClientAccess else {
+    if coversClientAccess {
       return (isConditional ? "it would survive " : "\(adverb)survives ") + loss
     }
     let store = cluster.usesDqlite ? "dqlite" : "etcd"
@@ -241,8 +249,8 @@ struct Headline {
     guard let main = cluster.mainLevel, !assessment.hasFatalDomain(at: main) else { return "" }
     // A type that nests inside the main one goes without saying, but one that crosses it does not.
     let others = cluster.levelsWidestFirst.filter { level in
-      cluster.requiredLevels.contains(level) && DomainType(level).has(.distant)
-        || [level, main].contains { DomainType($0).has(.crossing) }
+      if cluster.requiredLevels.contains(level), DomainType(level).has(.distant) { return true }
+      return DomainType(level).has(.crossing) || DomainType(main).has(.crossing)
     }
     return ([main] + others).uniqued.map(survivedClause).joined()
   }
@@ -272,8 +280,8 @@ struct Headline {
 
   /// The components that fail to start on every machine.
   private var failingPrograms: [String] {
-    [Component.etcd, .apiServer, .controllerManager, .scheduler].filter(cluster.failsToStart).map(
-      \.program)
+    let components: [Component] = [.etcd, .apiServer, .controllerManager, .scheduler]
+    return components.filter(cluster.failsToStart).map(\.program)
   }
 
   /// The components that reject their configuration, if that is why the control plane is down.
@@ -287,13 +295,16 @@ struct Headline {
       case .reconciliation: .controllerManager
       case .controlPlane, nil: nil
       }
-    let balancers = cluster.balancers.filter(\.isRefused).map(\.kind.rawValue).uniqued
+
+    let failingBalancers = cluster.balancers.filter(\.isRefused).map(\.kind.rawValue).uniqued
     if let component, cluster.failsToStart(component) {
-      return Words.listed(
-        failingPrograms + (cluster.balancers.allSatisfy(\.isRefused) ? balancers : []))
+      let allBalancersFail = cluster.balancers.allSatisfy(\.isRefused)
+      return Words.listed(failingPrograms + (allBalancersFail ? failingBalancers : []))
     }
-    guard assessment.onceStarted != nil, !balancers.isEmpty else { return nil }
-    return Words.listed(balancers + failingPrograms)
+
+    // The service's own component starts, which leaves the load balancers as the cause.
+    guard assessment.onceStarted != nil, !failingBalancers.isEmpty else { return nil }
+    return Words.listed(failingBalancers + failingPrograms)
   }
 
 }

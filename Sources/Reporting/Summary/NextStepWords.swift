@@ -95,20 +95,7 @@ extension NextStep {
   /// The YAML that states the step's facts, on one line.
   package var yaml: String? {
     switch self {
-    case .declare(let settings, let entry):
-      let keys = settings.compactMap(\.entryKey)
-      guard entry.existing != .entry else { return FlowKey.line(keys) }
-      let paths = FlowKey(
-        "paths", "[\(entry.paths.map { YAMLText.scalar($0) }.joined(separator: ", "))]")
-      // An inventory is no longer divided automatically once it is listed.
-      let others = entry.others.map {
-        ($0.name, [Setting.inventoryGroups($0.groups).entryKey].compactMap(\.self))
-      }
-      let items = ([(entry.name, keys)] + others).map { name, keys in
-        FlowKey.mapping([FlowKey("name", YAMLText.scalar(name)), paths] + keys)
-      }
-      let list = "[\(items.joined(separator: ", "))]"
-      return entry.existing != .section ? "clusters: \(list)" : items.count == 1 ? items[0] : list
+    case .declare(let settings, let entry): return Self.yaml(declaring: settings, in: entry)
     case .editSpec(let settings, _, _): return FlowKey.line(Self.specKeys(settings))
     case .mergeSpec(let settings):
       return FlowKey.mapping([
@@ -119,10 +106,32 @@ extension NextStep {
     }
   }
 
+  /// Returns the part that `.haplan.yaml` lacks: some keys of the cluster's entry, the whole entry, or
+  /// the whole `clusters` section.
+  private static func yaml(declaring settings: [Setting], in entry: ClusterSite.Entry) -> String {
+    let keys = settings.compactMap(\.entryKey)
+    if entry.existing == .entry { return FlowKey.line(keys) }
+
+    let paths = FlowKey("paths", FlowKey.sequence(entry.paths.map { YAMLText.scalar($0) }))
+    func item(named name: String, keys: [FlowKey]) -> String {
+      FlowKey.mapping([FlowKey("name", YAMLText.scalar(name)), paths] + keys)
+    }
+
+    // An inventory is no longer divided automatically once it is listed, so its other clusters need
+    // entries too.
+    var items = [item(named: entry.name, keys: keys)]
+    items += entry.others.map { item(named: $0.name, keys: [.controlPlaneGroups($0.groups)]) }
+
+    guard entry.existing == .section else { return "clusters: \(FlowKey.sequence(items))" }
+    return items.count == 1 ? items[0] : FlowKey.sequence(items)
+  }
+
+  /// Returns the settings as the top-level keys of a spec.
   private static func specKeys(_ settings: [Setting]) -> [FlowKey] {
-    let inner = settings.compactMap(\.controlPlaneKey)
-    return (inner.isEmpty ? [] : [FlowKey("controlPlane", FlowKey.mapping(inner))])
-      + settings.compactMap(\.balancerValue).map { FlowKey("loadBalancers", $0) }
+    let controlPlaneKeys = settings.compactMap(\.controlPlaneKey)
+    let balancerKeys = settings.compactMap(\.balancerValue).map { FlowKey("loadBalancers", $0) }
+    if controlPlaneKeys.isEmpty { return balancerKeys }
+    return [FlowKey("controlPlane", FlowKey.mapping(controlPlaneKeys))] + balancerKeys
   }
 }
 
@@ -152,10 +161,7 @@ extension NextStep.Setting {
     case .nodeCount: return FlowKey("control-planes", "N")
     case .foundNodes: return FlowKey("control-planes", "found")
     case .nodeZones: return FlowKey("control-planes", "{ZONE: N}")
-    case .inventoryGroups(let groups):
-      let names = groups.map { YAMLText.scalar($0) }
-      return FlowKey(
-        "control-plane-group", names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]")
+    case .inventoryGroups(let groups): return FlowKey.controlPlaneGroups(groups)
     case .endpoint: return controlPlaneKey
     case .foundBalancers(let vip):
       return FlowKey("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
@@ -177,38 +183,45 @@ extension NextStep.Setting {
     if case .holder(let holder) = self { holder } else { nil }
   }
 
+  /// The load balancers as a YAML value, such as `{count: 2, kind: haproxy, vip: 10.0.0.10}`. Values
+  /// that the input does not show are placeholders, such as `N` and `IP`.
   fileprivate var balancerValue: String? {
     // One kube-vip entry is the way to state a VIP that any control-plane node can hold.
     if let holder { return "[{name: api, kind: kube-vip, vip: \(holder.address)}]" }
     guard case .balancers(let kind, let count, let level, let domains, let vip, let isSeen) = self
     else { return nil }
-    let isCounted = kind.map { $0.isSelfHosted && $0 != .kubeVIP } ?? true
-    var rest = [kind].compactMap(\.self).filter { $0 != .other }.map {
-      FlowKey("kind", $0.rawValue)
-    }
+
+    var commonKeys: [FlowKey] = []
+    if let kind, kind != .other { commonKeys.append(FlowKey("kind", kind.rawValue)) }
+    let isManaged = kind?.isSelfHosted == false
     if let vip, isSeen || vip != SharedEndpoint.exampleHost {
-      rest.append(FlowKey("vip", YAMLText.scalar(vip)))
-    } else if !isSeen, kind?.isSelfHosted != false {
-      rest.append(FlowKey("vip", "IP"))
+      commonKeys.append(FlowKey("vip", YAMLText.scalar(vip)))
+    } else if !isSeen, !isManaged {
+      commonKeys.append(FlowKey("vip", "IP"))
     }
+
     // One entry stands for a managed load balancer, and for kube-vip on every node.
-    guard isCounted else { return "[\(FlowKey.mapping([FlowKey("name", "api")] + rest))]" }
-    guard let domains else {
-      return FlowKey.mapping([FlowKey("count", isSeen ? "\(count)" : "N")] + rest)
+    if isManaged || kind == .kubeVIP {
+      return FlowKey.sequence([FlowKey.mapping([FlowKey("name", "api")] + commonKeys)])
     }
+    guard let domains else {
+      return FlowKey.mapping([FlowKey("count", isSeen ? "\(count)" : "N")] + commonKeys)
+    }
+
     let names = isSeen ? domains.map { YAMLText.scalar($0) } : [level.uppercased()]
-    // Only zones have a short form.
-    guard level != "zone" else {
+    // Only zones have a short form: `zones: {a: 2, b: 1}`.
+    if level == "zone" {
       let counts = names.uniqued.map { name in
         FlowKey(name, isSeen ? "\(names.count { $0 == name })" : "N")
       }
-      return FlowKey.mapping([FlowKey("zones", FlowKey.mapping(counts))] + rest)
+      return FlowKey.mapping([FlowKey("zones", FlowKey.mapping(counts))] + commonKeys)
     }
+
     let items = names.enumerated().map { index, name in
-      let place = FlowKey("domains", FlowKey.mapping([FlowKey(YAMLText.scalar(level), name)]))
-      return FlowKey.mapping([FlowKey("name", "lb-\(index + 1)")] + rest + [place])
+      let domain = FlowKey("domains", FlowKey.mapping([FlowKey(YAMLText.scalar(level), name)]))
+      return FlowKey.mapping([FlowKey("name", "lb-\(index + 1)")] + commonKeys + [domain])
     }
-    return "[\(items.joined(separator: ", "))]"
+    return FlowKey.sequence(items)
   }
 }
 
@@ -221,6 +234,14 @@ private struct FlowKey {
     self.name = name
     text = "\(name): \(value)"
   }
+
+  /// Returns the key that selects the inventory groups of the control-plane nodes.
+  static func controlPlaneGroups(_ groups: [String]) -> FlowKey {
+    let names = groups.map { YAMLText.scalar($0) }
+    return FlowKey("control-plane-group", names.count == 1 ? names[0] : sequence(names))
+  }
+
+  static func sequence(_ items: [String]) -> String { "[\(items.joined(separator: ", "))]" }
 
   static func mapping(_ keys: [FlowKey]) -> String {
     "{\(keys.map(\.text).joined(separator: ", "))}"

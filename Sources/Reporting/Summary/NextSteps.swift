@@ -22,10 +22,11 @@ struct NextSteps {
   private var settingsIndex: Int?
 
   init(_ assessment: Assessment, _ evidence: Evidence) {
-    (self.assessment, self.evidence) = (assessment, evidence)
-    guard !assessment.isStandaloneServer,
-      cluster.stated.managedProvider == nil || !cluster.nodes.isEmpty
-    else { return }
+    self.assessment = assessment
+    self.evidence = evidence
+    let isManaged = cluster.stated.managedProvider != nil && cluster.nodes.isEmpty
+    if assessment.isStandaloneServer || isManaged { return }
+
     if cluster.stated.isStarter { steps.append(.editStarterSpec) }
     let evaluations = cluster.unevaluated.compactMap(\.evaluation).uniqued.map(NextStep.evaluate)
     // Nothing else is known about such an overlay, so there is nothing else to ask.
@@ -33,10 +34,19 @@ struct NextSteps {
       first = evaluations
       return
     }
+
     confirmGuessedCount()
     let confirmation = settings
+    askMissingFacts()
+
+    settings.sort { $0.rank < $1.rank }
+    addSettingsStep(onlyConfirmsGuess: !settings.isEmpty && settings == confirmation)
+    prioritizeSteps(evaluations: evaluations)
+  }
+
+  private mutating func askMissingFacts() {
     // More facts cannot undo a single point of failure, but they can show that a machine is one too.
-    if assessment.standing != .fatal || assessment.machineTolerance ?? 0 > 0 {
+    if assessment.standing != .fatal || assessment.survivesAnyMachine {
       askCounts()
       askClientAccess()
       askPlacement()
@@ -44,26 +54,37 @@ struct NextSteps {
     } else if cluster.stated.site?.holder != nil, cluster.apiServers.count > 1 {
       askClientAccess()
     }
-    settings.sort { $0.rank < $1.rank }
+  }
+
+  /// Adds the one step that states all of `settings`, if there are any.
+  private mutating func addSettingsStep(onlyConfirmsGuess: Bool) {
     // The `Source` line labels a guess, and a complete verdict needs no step to confirm it.
     // A fault does, because it is only a warning until then.
-    if !settings.isEmpty, settings == confirmation, assessment.standing != .fatal,
-      cluster.isControlPlaneComplete,
-      !cluster.hasSupposed
-    {
-      further += [settingsStep].compactMap(\.self)
+    let canWait =
+      onlyConfirmsGuess && assessment.standing != .fatal && cluster.isControlPlaneComplete
+      && !cluster.hasSupposed
+    if canWait {
+      if let settingsStep { further.append(settingsStep) }
       settingsIndex = nil
+    } else if let settingsIndex, let settingsStep {
+      steps.insert(settingsStep, at: settingsIndex)
     }
-    if let settingsIndex, let step = settingsStep { steps.insert(step, at: settingsIndex) }
+  }
+
+  /// Divides the steps between `first` and `further`. `evaluations` are the steps that run a tool
+  /// whose input haplan does not evaluate.
+  private mutating func prioritizeSteps(evaluations: [NextStep]) {
     steps = steps.uniqued
+
     // A new entry would not list the files that another step adds, so those come in another round.
     let isNewEntry = settingsIndex != nil && entry != nil && entry?.existing != .entry
-    first = Array(steps.prefix(isNewEntry ? 1 : Self.limit))
-    further = steps.dropFirst(first.count) + further
-    // The real tool answers first, and the user's own statement is the alternative.
-    let all = evaluations.prefix(1) + growth + first
-    first = Array(all.prefix(Self.limit))
-    further = all.dropFirst(Self.limit) + evaluations.dropFirst() + further
+    let thisRound = Array(steps.prefix(isNewEntry ? 1 : Self.limit))
+    let laterRounds = steps.dropFirst(thisRound.count) + further
+
+    // The tool's real output comes first, and the user's own statement is the alternative.
+    let candidates = evaluations.prefix(1) + growth + thisRound
+    first = Array(candidates.prefix(Self.limit))
+    further = Array(candidates.dropFirst(Self.limit)) + evaluations.dropFirst() + laterRounds
   }
 
   /// The step for a kubeadm node that no other can join, unless the config has changed since.
@@ -75,6 +96,7 @@ struct NextSteps {
     return [.growSingleNode(cluster.commandInput)]
   }
 
+  /// The file in which the user states facts about this cluster.
   private var home: ClusterSite.Home {
     cluster.stated.site?.home
       ?? (cluster.formats == [.haplan] ? .spec(path: "the spec") : .mergedSpec)
@@ -110,6 +132,7 @@ struct NextSteps {
 
   // MARK: Counts
 
+  /// Asks the user to confirm a node count that haplan inferred, for example from an inventory group.
   private mutating func confirmGuessedCount() {
     guard let source = cluster.stated.countSource, let entry else { return }
     // The entries for the clusters of one inventory need their groups, even if those are certain.
@@ -121,14 +144,16 @@ struct NextSteps {
     ask(.foundNodes)
   }
 
+  /// Asks for the numbers of control-plane nodes and etcd members, if no file states them.
   private mutating func askCounts() {
-    let found = cluster.controlPlaneNodes.count
+    let nodeCount = cluster.controlPlaneNodes.count
     if cluster.controlPlaneBasis == .seen {
-      askNodeCount(found)
+      askNodeCount(nodeCount)
     } else if !cluster.isControlPlaneComplete {
       if assessment.isEtcdOnly, !cluster.etcd.isComplete { ask(for: cluster.memberListing) }
-      askNodeCount(max(3, found))
+      askNodeCount(max(3, nodeCount))
     }
+
     for condition in cluster.conditions {
       switch condition.kind {
       case .assumed(.membersFound): ask(for: condition.listing)
@@ -138,17 +163,21 @@ struct NextSteps {
       default: break
       }
     }
+
+    // If the tolerance is unknown and there is no step yet, the member list may settle it.
     guard steps.isEmpty, settings.isEmpty, cluster.isControlPlaneComplete,
       (assessment.onceStarted ?? assessment).machineTolerance == nil
     else { return }
     if !cluster.etcd.isComplete, cluster.datastoreName == nil { ask(for: cluster.memberListing) }
   }
 
+  /// Asks for the node count in the way that suits the input, and keeps the other ways for later.
   private mutating func askNodeCount(_ count: Int) {
     let listing = NextStep.add(cluster.nodeListing, config: listingConfig)
     let isRunning = cluster.formats.contains { $0.has(.showsRunningCluster) }
     // The output of a running cluster is best completed with more output, unless its nodes are hidden.
-    if isRunning && !cluster.lacks(.hiddenControlPlane) || specPath != nil {
+    let canListNodes = isRunning && !cluster.lacks(.hiddenControlPlane)
+    if canListNodes || specPath != nil {
       steps.append(listing)
       further.append(.passNodeCount(count))
     } else if entry != nil {
@@ -166,43 +195,59 @@ struct NextSteps {
 
   // MARK: Client access
 
-  private var sharedBalancers: [LoadBalancer] { cluster.balancers.filter { $0.kind != .nodeLocal } }
+  private var balancers: BalancerSuggestion { BalancerSuggestion(cluster: cluster) }
 
+  /// Asks for the endpoint and the load balancers, with the addresses that the input suggests.
   private mutating func askClientAccess() {
-    let declaration = cluster.stated.declaration
-    if evidence.unknown.contains(.endpoint) {
-      if endpointName != nil { return askBalancers(at: SharedEndpoint.exampleHost) }
-      guard cluster.endpoint == nil || entry != nil && declaration?.endpoint == nil else { return }
-      let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
-      return ask(.endpoint(Self.endpoint(at: address), isSeen: false))
-    }
-    let sharesNoVIP = evidence.assumed.contains {
-      if case .sharedAddress = $0 { true } else { false }
-    }
-    // The question would come up as soon as the count is known.
-    let isAhead =
-      !settings.isEmpty && cluster.hasSupposed && cluster.stated.balancersStatedAt == nil
-      && cluster.endpointNode == nil
-      && (assessment.typicalTolerance?.coversClientAccess ?? assessment.supposed?.coversClientAccess)
-        == false
-    guard declaration?.coversBalancers != true,
-      evidence.unknown.contains(where: \.isAboutClientAccess) || isAhead
-        || sharesNoVIP && entry != nil
-    else { return }
+    if evidence.unknown.contains(.endpoint) { return askEndpoint() }
+    guard needsBalancers else { return }
     if let holder = cluster.stated.site?.holder { return ask(.holder(holder)) }
 
-    let listener = apiListener
-    let seen = likelyVIP(listener: listener?.host)
-    let address = seen ?? SharedEndpoint.exampleHost
-    if cluster.endpoint == nil, seen != nil, entry != nil {
+    let listener = balancers.apiListener
+    let vip = balancers.likelyVIP(listener: listener?.host)
+    let address = vip ?? SharedEndpoint.exampleHost
+    if cluster.endpoint == nil, vip != nil, entry != nil {
       ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: true))
     }
     askBalancers(at: address)
   }
 
+  /// Asks for the address that clients use, in a cluster without a known load balancer or VIP.
+  private mutating func askEndpoint() {
+    if endpointName != nil { return askBalancers(at: SharedEndpoint.exampleHost) }
+
+    let canDeclareEndpoint = entry != nil && cluster.stated.declaration?.endpoint == nil
+    guard cluster.endpoint == nil || canDeclareEndpoint else { return }
+
+    let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
+    ask(.endpoint(Self.endpoint(at: address), isSeen: false))
+  }
+
+  /// Whether the user still has to state the load balancers.
+  private var needsBalancers: Bool {
+    if cluster.stated.declaration?.coversBalancers == true { return false }
+    if willNeedBalancers || evidence.unknown.contains(where: \.isAboutClientAccess) { return true }
+
+    let assumesSharedAddress = evidence.assumed.contains {
+      if case .sharedAddress = $0 { true } else { false }
+    }
+    return assumesSharedAddress && entry != nil
+  }
+
+  /// Whether the load balancers would be the next question as soon as the node count is known.
+  private var willNeedBalancers: Bool {
+    guard !settings.isEmpty, cluster.hasSupposed, cluster.stated.balancersStatedAt == nil,
+      cluster.endpointNode == nil
+    else { return false }
+
+    let wouldBeCovered =
+      assessment.typicalTolerance?.coversClientAccess ?? assessment.supposed?.coversClientAccess
+    return wouldBeCovered == false
+  }
+
   private mutating func askBalancers(at address: String) {
-    ask(balancers(at: address))
-    if sharedBalancers.isEmpty, let endpointName { ask(.roundRobin(name: endpointName)) }
+    ask(balancers.setting(at: address))
+    if balancers.shared.isEmpty, let endpointName { ask(.roundRobin(name: endpointName)) }
   }
 
   /// The endpoint's host, if it is a DNS name.
@@ -211,81 +256,21 @@ struct NextSteps {
     return IPAddress.parse(host) == nil && !Placeholder.isUnknown(host) ? host : nil
   }
 
-  /// Whether the zones are named as AWS or Google Cloud names them: `eu-west-1a` or `europe-west1-b`.
-  private var isInCloudZones: Bool {
-    let zones = cluster.places.filter { $0.level == "zone" }.flatMap(\.names)
-    return !zones.isEmpty
-      && zones.allSatisfy { zone in
-        let beforeLetter = zone.dropLast().last { $0 != "-" }
-        return zone.count { $0 == "-" } >= 2 && zone.last?.isLetter == true
-          && beforeLetter?.isNumber == true
-      }
-  }
-
-  /// The address on which a load balancer accepts clients from other machines.
-  private var apiListener: HostPort? {
-    // The readers store a wildcard bind without its host.
-    let listeners = sharedBalancers.flatMap(\.listenAddresses).compactMap {
-      HostPort.parse($0.value.hasPrefix(":") ? "0.0.0.0" + $0.value : $0.value)
-    }
-    return listeners.first { !IPAddress.isLoopback($0.host) }
-  }
-
-  /// Returns a VIP that was found, preferably the endpoint's, or else another address that clients use.
-  private func likelyVIP(listener: String?) -> String? {
-    let endpoint = cluster.endpoint.map { HostName.addressKey($0.value) }
-    let found = sharedBalancers.compactMap(\.vip).map { HostName.addressKey($0.value) }
-    let others = [endpoint, listener].compactMap { $0.flatMap(IPAddress.parse) }
-      .filter { !$0.isLoopback && $0.bytes.contains { $0 != 0 } }
-    return found.first { $0 == endpoint } ?? found.first ?? others.first?.description
-  }
-
   private static func endpoint(at host: String, port: Int? = nil) -> String {
     (host.hasSubstring(":") ? "[\(host)]" : host) + ":\(port ?? StandardPort.apiServer)"
-  }
-
-  /// Returns the load balancers that were found.
-  private func balancers(at address: String) -> NextStep.Setting {
-    let found = sharedBalancers.uniqued(by: \.machineName)
-    let kind = found.first?.kind ?? (isInCloudZones ? .cloud : nil)
-    let holders = found.count { $0.vip.map { HostName.addressKey($0.value) == address } ?? true }
-    let count = max(1, holders)
-    // The address of a single proxy may be its machine's own.
-    let vip = count > 1 || found.first?.vip != nil || kind == .kubeVIP ? address : nil
-    let isOnNodes = !found.isEmpty && found.allSatisfy { $0.node != nil }
-    let level = cluster.mainLevel ?? "zone"
-    let known = cluster.places.filter { $0.level == level }.flatMap(\.names)
-    let zones =
-      cluster.mentionsFailureDomains && !isOnNodes
-      ? Array(repeating: known.first ?? Self.exampleZone, count: count) : nil
-    // A copy of their number would hide the removal of one.
-    if entry != nil, found.count > 1, let vip,
-      zones == nil || found.allSatisfy({ !$0.domains.isEmpty }),
-      found.compactMap(\.vip).allSatisfy({ HostName.addressKey($0.value) == vip }),
-      found.allSatisfy({ $0.kind.isSelfHosted && $0.kind != .kubeVIP })
-    {
-      return .foundBalancers(vip: vip)
-    }
-    // A single proxy config may be deployed on several machines, so it shows no count.
-    let isCountSeen =
-      count > 1 || found.first.map { !$0.kind.isSelfHosted || $0.kind == .kubeVIP } == true
-    return .balancers(
-      kind, count: holders, level: level, domains: zones,
-      vip: kind?.isSelfHosted == false ? nil : vip,
-      isSeen: isCountSeen && zones == nil && vip != SharedEndpoint.exampleHost)
   }
 
   // MARK: Failure domains
 
   /// Machines whose zone is unknown are all put in one, which claims no redundancy.
-  private static let exampleZone = "a"
+  static let exampleZone = "a"
 
   private mutating func askPlacement() {
     for unknown in evidence.unknown {
       switch unknown {
       case .zones:
-        let apart = sharedBalancers.filter { $0.node == nil && $0.kind.isSelfHosted }
-        askDomains("zone", of: cluster.nodes.map(\.name) + apart.map(\.name))
+        let dedicatedBalancers = balancers.shared.filter { $0.node == nil && $0.kind.isSelfHosted }
+        askDomains("zone", of: cluster.nodes.map(\.name) + dedicatedBalancers.map(\.name))
       case .tolerance(let level, let names, _) where !names.isEmpty: askDomains(level, of: names)
       case .placement(let names):
         if let specPath {
@@ -296,29 +281,36 @@ struct NextSteps {
     }
   }
 
+  /// Asks for the failure domains of the named machines. `level` is their type, such as `zone`.
   private mutating func askDomains(_ level: String, of names: [String]) {
-    let nodes = cluster.controlPlaneNodes
-    let isAsked = settings.contains { if case .balancers = $0 { true } else { false } }
     // The load balancers that are asked for anyway come with their zones.
-    let open = names.filter { name in
-      !isAsked || !sharedBalancers.contains { $0.name == name }
-    }
-    guard !open.isEmpty else { return }
-    let areCounted = open == sharedBalancers.filter(\.isUnnamed).map(\.name)
-    if level == "zone", areCounted, let specPath {
+    let asksForBalancers = settings.contains { if case .balancers = $0 { true } else { false } }
+    let alreadyAsked = asksForBalancers ? balancers.shared.map(\.name) : []
+    let unplaced = names.filter { !alreadyAsked.contains($0) }
+    guard !unplaced.isEmpty else { return }
+
+    let unnamedBalancers = balancers.shared.filter(\.isUnnamed).map(\.name)
+    let nodeNames = cluster.controlPlaneNodes.map(\.name)
+    if level == "zone", unplaced == unnamedBalancers, let specPath {
       let zones = cluster.places.filter { $0.level == level }.flatMap(\.names).uniqued
-      return steps.append(.placeBalancers(open, zones: zones, spec: specPath))
+      steps.append(.placeBalancers(unplaced, zones: zones, spec: specPath))
+    } else if level == "zone", entry != nil, unplaced.allSatisfy(nodeNames.contains) {
+      // An entry can place only the control-plane nodes, and only in zones.
+      askNodeZones()
+    } else {
+      steps.append(.placeMachines(unplaced, level: level, spec: specPath))
     }
-    // An entry can place only the control-plane nodes, and only in zones.
-    guard entry != nil, level == "zone",
-      open.allSatisfy({ name in nodes.contains { $0.name == name } })
-    else { return steps.append(.placeMachines(open, level: level, spec: specPath)) }
+  }
+
+  private mutating func askNodeZones() {
+    // The zones replace the node count, because both go under the key `control-planes`.
     settings.removeAll { if case .nodeCount = $0 { true } else { $0 == .foundNodes } }
-    let known = (cluster.places + cluster.machineGroups.flatMap(\.places)).filter {
-      $0.level == level
-    }.flatMap(\.names).uniqued
-    let zones = nodes.map { node in
-      node.domains.first { $0.level == level }?.names.first ?? known.first ?? Self.exampleZone
+
+    let domains = cluster.places + cluster.machineGroups.flatMap(\.places)
+    let knownZones = domains.filter { $0.level == "zone" }.flatMap(\.names)
+    let defaultZone = knownZones.first ?? Self.exampleZone
+    let zones = cluster.controlPlaneNodes.map { node in
+      node.domains.first { $0.level == "zone" }?.names.first ?? defaultZone
     }
     ask(.nodeZones(zones))
   }

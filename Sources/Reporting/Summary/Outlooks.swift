@@ -19,10 +19,14 @@ extension [Summary.Line] {
       return Headline(assessment).title
     }
 
-    let whole = advised.map { Assessment($0) }.map { $0.onceStarted ?? $0 }
-    guard fixed != nil else { return .init(Element.afterFix, [title(whole)]) }
-    let lines =
-      Self(Element.afterFix, [title(fixed)]) + Self(Element.afterAllChanges, [title(whole)])
+    let afterAllChanges = advised.map { cluster in
+      let assessment = Assessment(cluster)
+      return assessment.onceStarted ?? assessment
+    }
+    guard let fixed else { return Self(Summary.Line.afterFix, [title(afterAllChanges)]) }
+
+    var lines = Self(Summary.Line.afterFix, [title(fixed)])
+    lines += Self(Summary.Line.afterAllChanges, [title(afterAllChanges)])
     return lines.uniqued(by: \.text)
   }
 

@@ -6,17 +6,20 @@ struct SharedSteps {
   private let clusters: [String]
   private let text: String
 
-  /// Removes such steps from the summaries, and returns them.
+  /// Removes the steps that several clusters have in common from their summaries, and returns them.
   static func extract(from entries: inout [SummaryList.Entry]) -> [SharedSteps] {
     let all = entries.flatMap { entry in entry.summary.next.map { (name: entry.name, step: $0) } }
     let groups = Dictionary(grouping: all, by: \.step.sharingKey).filter { key, steps in
       key != nil && steps.count > 1
     }
     if groups.isEmpty { return [] }
+
     for index in entries.indices {
       entries[index].summary.next.removeAll { groups[$0.sharingKey] != nil }
     }
-    return all.map(\.step.sharingKey).uniqued.compactMap { groups[$0] }.map { group in
+
+    let keysInOrder = all.map(\.step.sharingKey).uniqued
+    return keysInOrder.compactMap { groups[$0] }.map { group in
       SharedSteps(clusters: group.map(\.name), text: NextStep.merging(group.map(\.step)).text)
     }
   }

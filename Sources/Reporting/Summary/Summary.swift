@@ -74,8 +74,21 @@ package struct Summary: Hashable, Sendable {
 
   /// Puts a present failure in place of the claim about the design.
   fileprivate mutating func replaceHeadline(withDamage text: String) {
-    (headline, isSurvival, awaitsRepair) = (text, false, true)
+    headline = text
+    isSurvival = false
+    awaitsRepair = true
+    // Reset `isInHeadline`, because the new headline names no requirement's failure.
     demands = demands.map { Headline.Demand(predicate: $0.predicate, loss: $0.loss) }
+  }
+
+  /// Makes a repair the only next step, and postpones the questions about the design.
+  fileprivate mutating func prioritize(repair: NextStep) {
+    func canWait(_ fact: Unknown) -> Bool { fact.isAboutDomains || fact.isAboutClientAccess }
+    unasked += unknown.filter(canWait)
+    unknown.removeAll(where: canWait)
+
+    furtherSteps = next + furtherSteps
+    next = [repair]
   }
 
   /// Removes the lines that only repeat the input or another line.
@@ -95,8 +108,8 @@ package struct Summary: Hashable, Sendable {
 
   /// The outlook for a cluster that is down or has findings.
   private var outlook: [Line] {
-    outlooks.isEmpty
-      ? .init(awaitsRepair ? "Once repaired" : "Once it starts", [onceFixed]) : outlooks
+    guard outlooks.isEmpty else { return outlooks }
+    return [Line](awaitsRepair ? "Once repaired" : "Once it starts", [onceFixed])
   }
 
   /// The grade for an icon, which is never healthy for a cluster that fails `check`.
@@ -109,14 +122,17 @@ package struct Summary: Hashable, Sendable {
     lines += [Line]("Source", [source]) + [Line]("Read as", [readAs ?? found])
     lines += [Line]("Not read", [unreadLine])
     lines += [Line]("Now", [now == headline ? nil : now])
-    lines += outlook + [hypothetical].compactMap(\.self)
+    lines += outlook
+    if let hypothetical { lines.append(hypothetical) }
     lines += [Line]("Accepted", accepted)
     lines += [Line]("Assumed", assumed.map { isForReviewer ? $0.reviewText : $0.text })
     lines += [Line]("Unknown", unknown.map(\.text))
     lines += [Line]("Not checked", notChecked.map(\.text))
-    let numbered = fixSteps.enumerated().map { "\($0 + 1). \($1)" }
-    return lines + [Line]("Fix", fixSteps.count > 1 ? numbered : fixSteps)
-      + [Line]("Next", isForReviewer ? [] : next.map(\.text))
+
+    let numberedSteps = fixSteps.enumerated().map { index, step in "\(index + 1). \(step)" }
+    lines += [Line]("Fix", fixSteps.count > 1 ? numberedSteps : fixSteps)
+    if !isForReviewer { lines += [Line]("Next", next.map(\.text)) }
+    return lines
   }
 
   /// The lines that limit what the figures prove.
@@ -142,22 +158,22 @@ extension Assessment {
   package var summaryWithoutFix: Summary {
     var summary = designSummary
     guard let repairStep else { return summary }
+
     if !cluster.failures.isEmpty, let now = summary.now, summary.onceFixed == nil {
-      summary.onceFixed =
-        cluster.hasSupposed || !cluster.etcd.members.allSatisfy(\.canVote) ? nil : summary.headline
+      let headlineHoldsAfterRepair =
+        !cluster.hasSupposed && cluster.etcd.members.allSatisfy(\.canVote)
+      if headlineHoldsAfterRepair { summary.onceFixed = summary.headline }
       summary.replaceHeadline(withDamage: now)
       if isEndangered { summary.standing = .fatal }
     }
     if case .reported(let error, _) = damage {
       summary.onceFixed = summary.onceFixed ?? summary.headline
       summary.replaceHeadline(withDamage: error.meaning)
-      summary.standing = error.provesOutage || summary.standing == .fatal ? .fatal : .open
+      let isFatal = error.provesOutage || summary.standing == .fatal
+      summary.standing = isFatal ? .fatal : .open
     }
-    func waits(_ fact: Unknown) -> Bool { fact.isAboutDomains || fact.isAboutClientAccess }
-    summary.unasked += summary.unknown.filter(waits)
-    summary.unknown.removeAll(where: waits)
-    summary.furtherSteps = summary.next + summary.furtherSteps
-    summary.next = [repairStep]
+
+    summary.prioritize(repair: repairStep)
     return summary
   }
 
@@ -166,28 +182,15 @@ extension Assessment {
     let claim = Headline(self)
     let evidence = Evidence(self)
     let steps = NextSteps(self, evidence)
-    // A cluster whose client path is unknown may still have a single point of failure there.
-    let unread = cluster.stated.unreadKeys
-    let isUnproven =
-      standing == .sound
-      && (!claim.includesClientAccess || cluster.stated.isStarter
-        || unread.contains { $0.concern != nil }
-        || requirements.contains { $0.status == .notProven })
     let isOutageUnproven = claim.isOutageUnproven
-    let isCrashFatal = claim.fatalCrash != nil && rules?.onlyNotesCrash(self) != true
-    let isFatal = claim.componentsFailingOnEveryNode != nil || isCrashFatal
-    let known = isFatal ? .fatal : isUnproven ? .open : standing
+
     return Summary(
-      standing: isOutageUnproven ? .open : known,
+      standing: isOutageUnproven ? .open : grade(of: claim),
       headline: claim.headline,
       unmet: RequirementResult.all(of: self).filter { $0.status == .notMet }.map(\.line),
       errors: rules?.errors ?? [],
-      source: cluster.stated.isStarter
-        ? "the unedited starter spec from `haplan init`, which describes no real cluster"
-        : cluster.stated.countSource.flatMap { $0.caveats.isEmpty ? nil : $0.text },
-      readAs: cluster.stated.isDescription || cluster.stated.lacksHeader
-        || cluster.stated.serverTable != nil && cluster.foundOutline == nil ? cluster.outline : nil,
-      notRead: unread.map(\.name.value), found: cluster.foundOutline,
+      source: sourceLine, readAs: readAsLine,
+      notRead: cluster.stated.unreadKeys.map(\.name.value), found: cluster.foundOutline,
       now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
       unknown: (isOutageUnproven ? [.outage] : []) + evidence.unknown, unasked: evidence.unasked,
@@ -195,6 +198,36 @@ extension Assessment {
       next: steps.first, furtherSteps: steps.further, demands: claim.demands,
       isSurvival: claim.isSurvival,
       incidentalKeys: Set(cluster.stated.marks.filter(\.isIncidental).map(\.text)))
+  }
+
+  /// Returns `standing`, lowered for the faults and doubts that the summary adds to it.
+  private func grade(of claim: Headline) -> VerdictLevel {
+    let isCrashFatal = claim.fatalCrash != nil && rules?.onlyNotesCrash(self) != true
+    if claim.componentsFailingOnEveryNode != nil || isCrashFatal { return .fatal }
+    guard standing == .sound else { return standing }
+
+    // A cluster whose client path is unknown may still have a single point of failure there.
+    let isUnproven =
+      !claim.includesClientAccess || cluster.stated.isStarter
+      || cluster.stated.unreadKeys.contains { $0.concern != nil }
+      || requirements.contains { $0.status == .notProven }
+    return isUnproven ? .open : .sound
+  }
+
+  /// The origin of the node count, if there is a reason to doubt it.
+  private var sourceLine: String? {
+    if cluster.stated.isStarter {
+      return "the unedited starter spec from `haplan init`, which describes no real cluster"
+    }
+    guard let source = cluster.stated.countSource, !source.caveats.isEmpty else { return nil }
+    return source.text
+  }
+
+  /// The topology that was read from a description, a spec without a header, or a server list.
+  private var readAsLine: String? {
+    if cluster.stated.isDescription || cluster.stated.lacksHeader { return cluster.outline }
+    guard cluster.stated.serverTable != nil, cluster.foundOutline == nil else { return nil }
+    return cluster.outline
   }
 
   /// The assumptions that only a design review has to question.

@@ -18,13 +18,15 @@ extension Summary {
     }
   }
 
-  /// The headline with a period. A present failure starts with a machine's name, which keeps its case.
-  /// If only errors explain the cross beside it, it counts them.
+  /// The title as a sentence. If only config errors make the cluster fail, it adds their number.
   var sentence: String {
-    let hasOtherCause = standing == .fatal || !demands.isEmpty || errors.isEmpty
-    let text =
-      title + (hasOtherCause ? "" : "; the config has \(Words.counted(errors.count, "error"))")
-    return now == headline ? text + "." : text.sentence
+    var text = title
+    let failsOnlyForErrors = !errors.isEmpty && standing != .fatal && demands.isEmpty
+    if failsOnlyForErrors { text += "; the config has \(Words.counted(errors.count, "error"))" }
+
+    // A present failure starts with a machine's name, which keeps its case.
+    let isPresentFailure = now == headline
+    return isPresentFailure ? text + "." : text.sentence
   }
 
   /// Everything that the summary says, for comparing two summaries.
@@ -45,6 +47,13 @@ extension Summary {
   /// Returns the labelled lines as the items of a Markdown list.
   package func markdownItems(indent: String = "") -> [String] {
     lines.map { "\(indent)- **\($0.label):** \(Markdown.prose($0.text))" }
+  }
+
+  /// The next steps in words, starting with the command that applies the fix.
+  private var nextTexts: [String] {
+    let steps = next.map(\.text)
+    guard let command else { return steps }
+    return ["run `\(command.text)` to apply the fix"] + steps
   }
 
   /// The JSON form that all reports use.
@@ -81,10 +90,7 @@ extension Summary {
         $0.notChecked.isEmpty ? nil : $0.notChecked.map(\.text).joined(separator: "; ")
       }
       $0.key("fix", .text, "The smallest change that removes the fault.") { $0.fix }
-      $0.key("next", .texts, "Steps that would provide the missing facts.") {
-        [$0.command].compactMap(\.self).map { "run `\($0.text)` to apply the fix" }
-          + $0.next.map(\.text)
-      }
+      $0.key("next", .texts, "Steps that would provide the missing facts.") { $0.nextTexts }
     }
   }
 }

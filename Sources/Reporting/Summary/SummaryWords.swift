@@ -20,11 +20,10 @@ extension Unknown {
     case .endpoint: return "which machine clients use, since there is no load balancer or VIP"
     case .zones: return "zones"
     case .tolerance(let level, let names, let reason):
-      let cause =
-        names.isEmpty
-        ? reason
-        : "\(Words.few(names)) \(names.count == 1 ? "has" : "have") no \(DomainType(level).noun)"
-      return "\(DomainType(level).noun) tolerance" + (cause.map { " (\($0))" } ?? "")
+      let noun = DomainType(level).noun
+      let verb = names.count == 1 ? "has" : "have"
+      let cause = names.isEmpty ? reason : "\(Words.few(names)) \(verb) no \(noun)"
+      return "\(noun) tolerance" + (cause.map { " (\($0))" } ?? "")
     case .placement(let names):
       return "where \(Words.few(names)) \(names.count == 1 ? "runs" : "run")"
     case .unconfirmed(let components, let reason):

@@ -26,4 +26,7 @@ extension Assessment {
 
   /// The number of machine failures that the control plane always survives, if it is known.
   var machineTolerance: Int? { tolerance(against: .machine).proven }
+
+  /// Whether the control plane is proven to survive the loss of any one machine.
+  var survivesAnyMachine: Bool { (machineTolerance ?? 0) > 0 }
 }

@@ -9,26 +9,37 @@ extension Cluster {
     stated.uncheckedTemplates.map { .template($0) } + uncheckedWhileRunning
   }
 
-  private var uncheckedWhileRunning: [Unchecked] {
+  /// Whether some input was collected from the API or from the machines of a running cluster.
+  private var hasRuntimeEvidence: Bool {
+    if !stated.maintenance.collectedHosts.isEmpty { return true }
+
     // A table or a shell variable lists nodes as a dump does, but has nothing from the API.
     let isFromAPI =
       stated.outages != nil || !stated.versions.isEmpty || stated.showsLabels
       || stated.presence.query != nil
     let isPlainList = !isFromAPI && !nodes.isEmpty && stated.otherDatastore == nil
-    guard formats.contains(.nodeDump) && !isPlainList || !stated.maintenance.collectedHosts.isEmpty
-    else {
-      return []
-    }
+    return formats.contains(.nodeDump) && !isPlainList
+  }
+
+  /// The checks of a running cluster that lack evidence.
+  private var uncheckedWhileRunning: [Unchecked] {
+    guard hasRuntimeEvidence else { return [] }
+
+    var unchecked: [Unchecked] = []
     let upkeep = uncheckedUpkeep
+    if !upkeep.isEmpty { unchecked.append(.upkeep(upkeep, collector)) }
+    if !nodesWithUnreadKubeconfigs.isEmpty {
+      // Only the first line says how to collect the evidence.
+      unchecked.append(.kubeconfigs(upkeep.isEmpty ? collector : nil))
+    }
+
     let query = stated.presence.query
-    let showsWebhooks = stated.maintenance.showsWebhooks || query?.showsWebhooks == true
     let omissions = (query?.omissions ?? []).filter { !$0.concernsWebhooks }
-    let kubeconfigs = Unchecked.kubeconfigs(upkeep.isEmpty ? collector : nil)
-    return (upkeep.isEmpty ? [] : [.upkeep(upkeep, collector)])
-      + (nodesWithUnreadKubeconfigs.isEmpty ? [] : [kubeconfigs])
-      + omissions.uniqued(by: \.subject).map { .request($0) }
-      + (showsWebhooks ? [] : [.webhooks(wasQueried: query != nil)])
-      + missingFacts(on: .hostedControlPlane).map { .hostedControlPlane($0) }
+    unchecked += omissions.uniqued(by: \.subject).map { .request($0) }
+
+    let showsWebhooks = stated.maintenance.showsWebhooks || query?.showsWebhooks == true
+    if !showsWebhooks { unchecked.append(.webhooks(wasQueried: query != nil)) }
+    return unchecked + missingFacts(on: .hostedControlPlane).map { .hostedControlPlane($0) }
   }
 
   /// The load balancers that were seen neither running nor stopped, as at most one entry.
@@ -48,45 +59,62 @@ extension Cluster {
     stated.presence.learnerPromoter ?? stated.distribution?.value
   }
 
+  /// The checks of certificates and of etcd's database size that lack evidence.
   private var uncheckedUpkeep: [Unchecked.Upkeep] {
     let servers = nodes.filter(\.isControlPlane).map(\.name)
     let databases = stated.maintenance.databases
-    let quota = databases.first(where: \.isQuotaAssumed).map {
-      [Unchecked.Upkeep.etcdQuota(assumed: $0.quotaText)]
+    let hasQuota = databases.contains { $0.quota != nil }
+    let assumedQuota = databases.first(where: \.isQuotaAssumed)?.quotaText
+
+    // Without control-plane machines to read, only etcd's size can be checked.
+    let isManaged = stated.managedProvider != nil
+    if isManaged || servers.isEmpty {
+      if let assumedQuota { return [.etcdQuota(assumed: assumedQuota)] }
+      let wasQueried = stated.presence.query != nil
+      return isManaged && wasQueried && !hasQuota ? [.etcdSpace] : []
     }
-    guard stated.managedProvider == nil, !servers.isEmpty else {
-      let wasQueried = stated.managedProvider != nil && stated.presence.query != nil
-      return quota ?? (wasQueried && !databases.contains { $0.quota != nil } ? [.etcdSpace] : [])
-    }
-    var gaps: [Unchecked.Upkeep] = []
-    func lacking(_ machines: [String], etcd: Bool) -> [String] {
-      let own = certificates.filter { $0.isOnDisk && $0.role.isOfMember == etcd }.map(\.machine)
-      return distribution?.renewsCertificates == true ? [] : machines.filter { !own.contains($0) }
-    }
-    let missing = lacking(servers, etcd: false)
-    if !missing.isEmpty {
-      gaps.append(.certificates(on: missing.count < servers.count ? missing : nil))
-    }
-    let secured = etcd.members.filter { !$0.clientURLs.contains { $0.value.hasPrefix("http:") } }
-    let members = lacking(secured.map { machine(ofMember: $0.name) }, etcd: true).filter {
-      missing.count < servers.count && !missing.contains($0)
-    }
-    if !members.isEmpty { gaps.append(.etcdCertificates(on: members)) }
-    if stated.otherDatastore == nil, !databases.contains(where: { $0.quota != nil }) {
-      gaps.append(.etcdSpace)
-    }
-    return gaps + (quota ?? [])
+
+    var gaps = uncheckedCertificates(servers: servers)
+    if stated.otherDatastore == nil, !hasQuota { gaps.append(.etcdSpace) }
+    if let assumedQuota { gaps.append(.etcdQuota(assumed: assumedQuota)) }
+    return gaps
   }
 
+  /// Returns the certificates that were not read, on the control-plane nodes and on etcd's machines.
+  private func uncheckedCertificates(servers: [String]) -> [Unchecked.Upkeep] {
+    if distribution?.renewsCertificates == true { return [] }
+
+    let onDisk = certificates.filter(\.isOnDisk)
+    let readServers = onDisk.filter { !$0.role.isOfMember }.map(\.machine)
+    let unreadServers = servers.filter { !readServers.contains($0) }
+    if unreadServers.count == servers.count { return [.certificates(on: nil)] }
+
+    let readEtcdHosts = onDisk.filter(\.role.isOfMember).map(\.machine)
+    let tlsMembers = etcd.members.filter { member in
+      !member.clientURLs.contains { $0.value.hasPrefix("http:") }
+    }
+    let unreadEtcdHosts = tlsMembers.map { machine(ofMember: $0.name) }
+      .filter { !readEtcdHosts.contains($0) && !unreadServers.contains($0) }
+
+    var gaps: [Unchecked.Upkeep] = []
+    if !unreadServers.isEmpty { gaps.append(.certificates(on: unreadServers)) }
+    if !unreadEtcdHosts.isEmpty { gaps.append(.etcdCertificates(on: unreadEtcdHosts)) }
+    return gaps
+  }
+
+  /// The way to collect the missing evidence from the machines.
   private var collector: Unchecked.Collector {
     let hosts = nodes.map(\.name)
     if stated.managedProvider != nil || hosts.isEmpty { return .provider }
-    return switch distribution {
-    case .talos: .talosctl
-    case .openShift, .k0s: .manual
+
+    switch distribution {
+    case .talos: return .talosctl
+    case .openShift, .k0s: return .manual
     default:
-      stated.site?.hasHosts == true && stated.maintenance.collectedHosts.isEmpty
-        || stated.maintenance.collectedHosts.isSuperset(of: hosts) ? .manual : .ssh(hosts: hosts)
+      // Suggesting --ssh is no help if it has already been tried.
+      let collectedHosts = stated.maintenance.collectedHosts
+      let collectedNothing = stated.site?.hasHosts == true && collectedHosts.isEmpty
+      return collectedNothing || collectedHosts.isSuperset(of: hosts) ? .manual : .ssh(hosts: hosts)
     }
   }
 }
