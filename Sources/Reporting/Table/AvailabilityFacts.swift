@@ -10,18 +10,18 @@ extension Assessment {
     }
     let (amount, unit) = RequirementResult.yearlyDowntime(share)
     // A requirement shows the figure with two decimals, and a page must not have two figures.
-    let minutes =
+    let downtime =
       cluster.stated.requirements?.unavailability == nil
       ? "about \(SignificantDigits.two(amount)) \(unit) a year"
       : RequirementResult.downtime(share)
-    return (Self.percentage(1 - share, leaving: share), minutes)
+    return (Self.availabilityPercentage(unavailability: share), downtime)
   }
 
   /// The availability of API writes, with the rates behind it; empty without failure rates.
   var availabilityFacts: [ReviewFacts.Fact] {
-    guard let (percentage, minutes) = availabilityWords else { return [] }
+    guard let (percentage, downtime) = availabilityWords else { return [] }
     let facts = [
-      ("API writes", "\(percentage) available, down \(minutes)"),
+      ("API writes", "\(percentage) available, down \(downtime)"),
       ("Failure rates", failureRatePhrases.joined(separator: "; ")),
       ("Left out", Words.listed(availabilityOmissions)),
     ]
@@ -63,11 +63,15 @@ extension Assessment {
       }
   }
 
-  /// Formats a share as a percentage with enough decimals to show two digits of `leaving`. It rounds down.
-  private static func percentage(_ share: Double, leaving rest: Double) -> String {
+  /// Returns the availability, rounded down, with enough decimals to show two digits of the
+  /// unavailability: 0.00012 gives `99.988%`.
+  private static func availabilityPercentage(unavailability: Double) -> String {
     var scale = 10
-    while scale < 1_000_000_000, rest * 100 * Double(scale) < 10 { scale *= 10 }
-    return Int((share * 100 * Double(scale) + 1e-6).rounded(.down)).decimals(per: scale) + "%"
+    while scale < 1_000_000_000, unavailability * 100 * Double(scale) < 10 { scale *= 10 }
+
+    // The small addend keeps a floating-point error from lowering the last digit.
+    let scaledPercentage = (1 - unavailability) * 100 * Double(scale) + 1e-6
+    return Int(scaledPercentage.rounded(.down)).decimals(per: scale) + "%"
   }
 
   /// Returns the words for the elements that have one failure rate.
@@ -90,17 +94,23 @@ extension Assessment {
     func duration(_ hours: Double) -> String {
       Timestamp.duration(Int(min(1e15, hours * 3600).rounded()))
     }
-    return
-      "\(subject) \(share) (MTBF \(duration(repair * (1 - rate.unavailability) / rate.unavailability)), MTTR \(duration(repair)))"
+    let hoursBetweenFailures = repair * (1 - rate.unavailability) / rate.unavailability
+    return "\(subject) \(share) (MTBF \(duration(hoursBetweenFailures)), MTTR \(duration(repair)))"
   }
 
   /// The failures that account for most of the downtime; `nil` if none is involved in half of it.
   private var largestContributor: String? {
+    // An event's critical importance is its share of the downtime. The highest comes first.
     let importance = availability(of: .apiWrite)?.importance ?? []
     guard let share = importance.first?.critical, share >= 0.5 else { return nil }
-    let labels = importance.filter { abs(($0.critical ?? 0) - share) < 1e-6 }.map(\.event)
-    let names = failureRates.flatMap(\.elements).filter { labels.contains($0.label) }.map(
-      Words.nameWithType)
+
+    let tiedForFirst = importance.filter { abs(($0.critical ?? 0) - share) < 1e-6 }
+    let labels = tiedForFirst.map(\.event)
+    let culprits = failureRates.flatMap(\.elements).filter { labels.contains($0.label) }
+    let names = culprits.map(Words.nameWithType)
+
+    // A cut set is a set of failures that causes an outage. If it always takes the same number of
+    // these failures, give that number: "2 of a, b and c down at once".
     let cutSets = availability(of: .apiWrite)?.smallestCutSets ?? []
     let sizes = Set(cutSets.filter { $0.allSatisfy(labels.contains) }.map(\.count))
     if let size = sizes.first, sizes.count == 1, size > 1 {

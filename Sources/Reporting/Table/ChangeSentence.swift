@@ -9,16 +9,21 @@ enum ChangeSentence {
     advice(assessment) + assessment.requirements.compactMap(assessment.remedy).map(\.text)
   }
 
+  /// Returns the advised steps. If they change the topology of a cluster that is down, a step to
+  /// bring it up comes first.
   private static func advice(_ assessment: Assessment) -> [String] {
     guard let advice = assessment.fixAdvice else { return [] }
     guard advice.topology != nil else { return advice.steps }
+
     let cluster = assessment.cluster
-    guard case .down = assessment.now?.margin, let outages = cluster.stated.outages
-    else {
-      return (assessment.onceStarted == nil ? [] : ["fix the startup errors"]) + advice.steps
+    var recovery: [String] = []
+    if case .down = assessment.now?.margin, let outages = cluster.stated.outages {
+      let machines = outages.filter { $0.cause != .cordoned }.map(cluster.machine).uniqued
+      if !machines.isEmpty { recovery.append("restore \(Words.few(machines))") }
+    } else if assessment.onceStarted != nil {
+      recovery.append("fix the startup errors")
     }
-    let machines = outages.filter { $0.cause != .cordoned }.map(cluster.machine).uniqued
-    return (machines.isEmpty ? [] : ["restore \(Words.few(machines))"]) + advice.steps
+    return recovery + advice.steps
   }
 }
 

@@ -54,10 +54,14 @@ package struct ClusterReview {
   /// The findings that no other part of the page covers. An unread key is under "Not covered", and a
   /// requirement has its own row, so it is a finding only for the sake of its fix.
   private var listedFindings: [Finding] {
-    let all = findings.filter { $0.rule != "description-key-unread" && !$0.isAboutProof }.map(
-      \.withOneRemedy)
-    let faults = all.filter { $0.rule != Catalog.unmetRequirement.name }
-    return all.filter { $0.rule != Catalog.unmetRequirement.name || !$0.isFixed(with: faults) }
+    let candidates = findings.filter { $0.rule != "description-key-unread" && !$0.isAboutProof }
+      .map(\.withOneRemedy)
+    let faults = candidates.filter { $0.rule != Catalog.unmetRequirement.name }
+
+    return candidates.filter { finding in
+      guard finding.rule == Catalog.unmetRequirement.name else { return true }
+      return !finding.isFixed(with: faults)
+    }
   }
 
   /// Returns the table of findings, errors first, and then the accepted risks.
@@ -72,18 +76,22 @@ package struct ClusterReview {
 
     // The detailed table is for the author, who needs the rule of every finding.
     let shown = namingRules ? findings.map(\.withOneRemedy) : listedFindings
+
+    // Findings with the same severity and remedy share a row, and no step appears in two rows.
     let groups = shown.sorted { $0.severity > $1.severity }
       .grouped(by: { [$0.severity.rawValue, $0.remedy ?? $0.message] })
-    let open = zip(groups, groups.map { $0[0] }.ownRemedySteps).map { group, steps in
+    let stepsOfGroups = groups.map { $0[0] }.ownRemedySteps
+    let unresolved = zip(groups, stepsOfGroups).map { group, steps in
       let severity: ReviewGrid.Cell =
         group[0].severity == .error ? .init("Error", .alarm) : .init("Warning")
       return row(severity, group, group[0].remedy(limitedTo: steps).sentenceCased)
     }
 
     let risks = accepted.map { row(.init("Accepted risk"), [$0.finding], "Accepted \($0.terms)") }
-    let answer = risks.isEmpty ? "Fix" : open.isEmpty ? "Reason" : "Fix or reason"
+    let lastHeading =
+      if risks.isEmpty { "Fix" } else if unresolved.isEmpty { "Reason" } else { "Fix or reason" }
     return ReviewGrid(
-      kind: .findings, headings: ["Severity", "Finding", answer], rows: open + risks)
+      kind: .findings, headings: ["Severity", "Finding", lastHeading], rows: unresolved + risks)
   }
 }
 

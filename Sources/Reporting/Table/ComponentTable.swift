@@ -72,14 +72,19 @@ struct ComponentTable {
         case .down, .exact(0), .atMost(0): false
         default: state.up > state.minimum
         }
-      let topology = assessment.cluster.placement(of: etcd).rawValue
-      let suffix = ["unknown": "", "mixed": " (partly stacked)"][topology] ?? " (\(topology))"
+      let name = stores.count > 1 ? "etcd \(etcd.name ?? "main")" : "etcd"
+      let suffix =
+        switch assessment.cluster.placement(of: etcd) {
+        case .unknown: ""
+        case .mixed: " (partly stacked)"
+        case let placement: " (\(placement.rawValue))"
+        }
+
+      let isMainEtcd = etcd.name == nil
       return Row(
-        failureClass: .etcdMember, state: state,
-        title: (stores.count > 1 ? "etcd \(etcd.name ?? "main")" : "etcd") + suffix,
-        canFailOver: canFailOver,
-        failover: etcd.name == nil && canFailOver ? times.time(of: .etcdMember) : nil,
-        learners: etcd.members.count(where: \.isLearner), isSecondaryEtcd: etcd.name != nil)
+        failureClass: .etcdMember, state: state, title: name + suffix, canFailOver: canFailOver,
+        failover: isMainEtcd && canFailOver ? times.durationText(for: .etcdMember) : nil,
+        learners: etcd.members.count(where: \.isLearner), isSecondaryEtcd: !isMainEtcd)
     }
   }
 
@@ -90,18 +95,21 @@ struct ComponentTable {
       ("API servers", .apiServer), ("controller manager", .controllerManager),
       ("scheduler", .scheduler), (title(ofBalancersIn: assessment.cluster), .loadBalancer),
     ]
-    let hasManaged = assessment.cluster.balancers.contains { $0.kind != .nodeLocal }
+    let hasSharedBalancer = assessment.cluster.balancers.contains { $0.kind != .nodeLocal }
     return components.compactMap { title, failureClass in
       let state = assessment.state(of: failureClass, in: working)
-      guard state.total > 0 || failureClass == .loadBalancer && hasManaged else { return nil }
-      let mayHaveMore = failureClass == .loadBalancer && assessment.entryPoint.isUncounted
+      // A managed load balancer has a row, although it has no instances that can fail.
+      let isBalancer = failureClass == .loadBalancer
+      guard state.total > 0 || (isBalancer && hasSharedBalancer) else { return nil }
+
+      let mayHaveMore = isBalancer && assessment.entryPoint.isUncounted
       let hasStandby = state.up > 1 && !assessment.cluster.lacksElection(failureClass)
       let canFailOver =
         mayHaveMore
-        || state.canFailOver && hasStandby && !assessment.entryPoint.bypasses(failureClass)
+        || (state.canFailOver && hasStandby && !assessment.entryPoint.bypasses(failureClass))
       return Row(
         failureClass: failureClass, state: state, title: title, canFailOver: canFailOver,
-        failover: canFailOver ? times.time(of: failureClass) : nil)
+        failover: canFailOver ? times.durationText(for: failureClass) : nil)
     }
   }
 
@@ -110,8 +118,7 @@ struct ComponentTable {
     var cells = rows.map(cells)
     if let index = rows.firstIndex(where: { $0.failureClass == .scheduler }), index > 0,
       rows[index - 1].failureClass == .controllerManager,
-      cells[index - 1].dropFirst().map(\.text) == cells[index].dropFirst().map(\.text),
-      (cells[index - 1] + cells[index]).allSatisfy({ $0.detail.isEmpty })
+      Self.canShareRow(cells[index - 1], cells[index])
     {
       cells.remove(at: index)
       cells[index - 1][0] = .init("controller manager, scheduler")
@@ -121,8 +128,16 @@ struct ComponentTable {
       rows: cells.map { .init(cells: $0) })
   }
 
+  /// Returns whether two rows differ only in their titles, and no cell has an explanation.
+  private static func canShareRow(_ first: [ReviewGrid.Cell], _ second: [ReviewGrid.Cell]) -> Bool {
+    let haveSameFigures = first.dropFirst().map(\.text) == second.dropFirst().map(\.text)
+    return haveSameFigures && (first + second).allSatisfy(\.detail.isEmpty)
+  }
+
+  /// Returns the cells under "Component", "Instances", "Needed" and "Can lose".
   private func cells(of row: Row) -> [ReviewGrid.Cell] {
     let state = row.state
+    // Only a load balancer that is assumed to stay up has a row without instances.
     guard state.total > 0 else {
       let count = cluster.balancers.count { $0.kind != .nodeLocal }
       return [.init(row.title), .init("\(count)"), .init("1"), .init("assumed up")]
@@ -177,6 +192,7 @@ struct ComponentTable {
     }
   }
 
+  /// The reason why the control plane can lose fewer etcd members than the quorum allows.
   private var etcdLimitation: String {
     let listed = Set(cluster.apiServers.flatMap(\.servers.members)).sorted()
     guard listed.count < cluster.etcd.voters.count else {
@@ -203,8 +219,9 @@ struct ComponentTable {
     if used.contains(where: { cluster.apiServers(behind: $0).count < cluster.apiServers.count }) {
       return "not all of them route to every API server"
     }
-    let mayKeepVIP = used.contains {
-      (cluster.vrrpHold(of: $0)?.onProxyFailure ?? .givesUp) != .givesUp
+    let mayKeepVIP = used.contains { balancer in
+      guard let reaction = cluster.vrrpHold(of: balancer)?.onProxyFailure else { return false }
+      return reaction != .givesUp
     }
     return mayKeepVIP ? "the VIP stays on a machine whose proxy has stopped" : nil
   }

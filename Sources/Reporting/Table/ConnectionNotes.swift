@@ -7,13 +7,16 @@ enum ConnectionNotes {
   private static let maxClauses = 3
 
   /// Returns the footnote for backends that keep getting requests after they fail.
-  static func misrouting(_ found: [Misrouting]) -> String {
-    let balancers = found.map(\.balancer).uniqued
-    let cause =
-      found.count <= maxClauses
-      ? found.map(\.clause).joined(separator: "; ")
-      : "\(Words.listed(balancers)) \(balancers.count == 1 ? "keeps" : "keep") routing to "
+  static func misrouting(_ misroutings: [Misrouting]) -> String {
+    let cause: String
+    if misroutings.count <= maxClauses {
+      cause = misroutings.map(\.clause).joined(separator: "; ")
+    } else {
+      let balancers = misroutings.map(\.balancer).uniqued
+      cause =
+        "\(Words.listed(balancers)) \(balancers.count == 1 ? "keeps" : "keep") routing to "
         + "failed API servers for lack of a /readyz health check"
+    }
     return "A share of new connections fails until the API server is back: \(cause)."
   }
 

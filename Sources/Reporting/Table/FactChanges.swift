@@ -10,6 +10,8 @@ struct FactChanges {
     let service: Service?
   }
 
+  private typealias Figure = (key: Key, value: String)
+
   private struct Change: Hashable {
     let subject: String
     let text: String
@@ -22,96 +24,132 @@ struct FactChanges {
   /// Compares two lists of `TableFacts` lines. `showsAllTimings` is true for JSON reports; Markdown and
   /// HTML tables record timings that they do not display.
   init(from old: [String], to new: [String], showsAllTimings: Bool) {
-    let (before, after) = (Self.figures(old), Self.figures(new))
-    let known = Dictionary(before, uniquingKeysWith: { first, _ in first })
-    let now = Dictionary(after, uniquingKeysWith: { first, _ in first })
-    let found = (before + after).compactMap { key, _ in
-      Self.text(key.subject, known[key], now[key]).map {
-        (change: Change(subject: key.subject, text: $0), service: key.service)
-      }
-    }
-    let stated = Set(before.map(\.0.service))
-    isStale = (before + after).contains { key, _ in
+    let oldFigures = Self.figures(old)
+    let newFigures = Self.figures(new)
+    let oldValues = Dictionary(oldFigures, uniquingKeysWith: { first, _ in first })
+    let newValues = Dictionary(newFigures, uniquingKeysWith: { first, _ in first })
+    let keys = (oldFigures + newFigures).map(\.key)
+
+    let recordedServices = Set(oldFigures.map(\.key.service))
+    isStale = keys.contains { key in
       if key.service == nil, let timing = Timing(rawValue: key.subject) {
         let isShown = showsAllTimings || ReviewFacts.shownTimings.contains(timing)
-        return isShown && !Self.range(known[key], contains: now[key])
+        return isShown && !Self.range(oldValues[key], contains: newValues[key])
       }
       // A table makes no claim about a service that was added in a later release.
-      return stated.contains(key.service) && Self.isContradicted(key, known[key], now[key])
+      guard recordedServices.contains(key.service) else { return false }
+      return Self.isContradicted(key, old: oldValues[key], new: newValues[key])
     }
-    let order = found.map(\.change).uniqued
-    let services = Dictionary(grouping: found, by: \.change)
-    // Omit a changed single point of failure if the tolerance for its type already shows the
-    // change.
-    let classes = Set(order.map(\.subject))
-    texts = order.filter { change in
-      guard change.subject.hasPrefix(Self.stoppedByPrefix) else { return true }
-      let name = change.subject.dropFirst(Self.stoppedByPrefix.count).prefix { $0 != ":" }
-      return !classes.contains(String(name))
-    }.map { change in
-      let own = (services[change] ?? []).compactMap(\.service).uniqued.filter {
-        $0 != .controlPlane
+
+    var changes: [(change: Change, service: Service?)] = []
+    for key in keys {
+      guard let text = Self.text(key.subject, old: oldValues[key], new: newValues[key]) else {
+        continue
       }
-      let isAll = own.isEmpty || own.count == Service.allCases.count - 1
-      return change.text + (isAll ? "" : " (\(own.map(\.spoken).joined(separator: ", ")))")
+      changes.append((Change(subject: key.subject, text: text), key.service))
+    }
+    texts = Self.lines(for: changes)
+  }
+
+  /// Returns one line for each distinct change. It names the services if only some are affected.
+  private static func lines(for changes: [(change: Change, service: Service?)]) -> [String] {
+    let changedSubjects = Set(changes.map(\.change.subject))
+    return changes.grouped(by: \.change).compactMap { group -> String? in
+      let change = group[0].change
+      // Omit `stopped by zone:a` if the tolerance for `zone` already shows the change.
+      if change.subject.hasPrefix(stoppedByPrefix) {
+        let type = change.subject.dropFirst(stoppedByPrefix.count).prefix { $0 != ":" }
+        if changedSubjects.contains(String(type)) { return nil }
+      }
+
+      let services = group.compactMap(\.service).uniqued.filter { $0 != .controlPlane }
+      let affectsAll = services.isEmpty || services.count == Service.allCases.count - 1
+      if affectsAll { return change.text }
+      return "\(change.text) (\(services.map(\.spoken).joined(separator: ", ")))"
     }
   }
 
   private static let stoppedByPrefix = "stopped by "
   private static let unknownPrefix = "unknown "
 
-  private static func figures(_ lines: [String]) -> [(Key, String)] {
-    lines.dropFirst().flatMap { line -> [(Key, String)] in
-      let words = line.split(separator: " ").map { String($0) }
-      guard let first = words.first else { return [] }
-      if let service = Service(rawValue: first) {
-        let parts = line.split(separator: ",").dropFirst().map { String($0.drop { $0 == " " }) }
-        return [(Key(subject: "", service: service), words.dropFirst().first.map(plain) ?? "")]
-          + parts.map { part in
-            if part.hasPrefix(stoppedByPrefix) { return (Key(subject: part, service: service), "") }
-            let subject = String(part.prefix { $0 != " " })
-            return (
-              Key(subject: subject, service: service), String(part.dropFirst(subject.count + 1))
-            )
-          }
-      }
-      if line.hasPrefix(unknownPrefix) { return [(Key(subject: line, service: nil), "")] }
-      if line.hasPrefix(TableFacts.requirement), let status = words.last {
-        return [(Key(subject: words.dropLast().joined(separator: " "), service: nil), status)]
-      }
-      if first == "etcd" {
-        let pairs = stride(from: 2, to: words.count - 1, by: 2).map { index in
-          (Key(subject: "etcd \(words[index])", service: nil), words[index + 1])
-        }
-        return [(Key(subject: "etcd", service: nil), words.count > 1 ? words[1] : "")] + pairs
-      }
-      return [(Key(subject: first, service: nil), words.dropFirst().joined(separator: " "))]
+  /// Parses the lines after the first, which only names the cluster.
+  private static func figures(_ lines: [String]) -> [Figure] {
+    lines.dropFirst().flatMap { figures(inLine: $0) }
+  }
+
+  /// Parses one line. Its first word determines its form.
+  private static func figures(inLine line: String) -> [Figure] {
+    func figure(_ subject: String, value: String) -> Figure {
+      (Key(subject: subject, service: nil), value)
     }
+
+    let words = line.split(separator: " ").map { String($0) }
+    guard let firstWord = words.first else { return [] }
+    let secondWord = words.dropFirst().first ?? ""
+
+    // control-plane works, machine 1 of 3, stopped by zone:a
+    if let service = Service(rawValue: firstWord) {
+      let status: Figure = (Key(subject: "", service: service), secondWord.filter { $0 != "," })
+      let clauses = line.split(separator: ",").dropFirst()
+      return [status] + clauses.map { serviceFigure(in: $0, of: service) }
+    }
+
+    if line.hasPrefix(unknownPrefix) { return [figure(line, value: "")] }
+
+    // requirement control-plane/zone=1 met
+    if line.hasPrefix(TableFacts.requirement), let status = words.last {
+      return [figure(words.dropLast().joined(separator: " "), value: status)]
+    }
+
+    // etcd stacked members 3 voters 3 quorum 2
+    if firstWord == "etcd" {
+      let counts = stride(from: 2, to: words.count - 1, by: 2).map { index in
+        figure("etcd \(words[index])", value: words[index + 1])
+      }
+      return [figure("etcd", value: secondWord)] + counts
+    }
+
+    // etcdElection 1.0 to 2.0
+    return [figure(firstWord, value: words.dropFirst().joined(separator: " "))]
+  }
+
+  /// Parses a clause such as `machine 1 of 3`, or `stopped by zone:a`, which has no value.
+  private static func serviceFigure(in clause: Substring, of service: Service) -> Figure {
+    let text = String(clause.drop { $0 == " " })
+    if text.hasPrefix(stoppedByPrefix) { return (Key(subject: text, service: service), "") }
+
+    let subject = String(text.prefix { $0 != " " })
+    return (Key(subject: subject, service: service), String(text.dropFirst(subject.count + 1)))
   }
 
   /// Returns whether an old statement is contradicted. Learning something that a table omitted or
   /// called unknown contradicts nothing, unless it turns out to be an outage.
-  private static func isContradicted(_ key: Key, _ old: String?, _ new: String?) -> Bool {
+  private static func isContradicted(_ key: Key, old: String?, new: String?) -> Bool {
     guard old != new, !key.subject.hasPrefix(unknownPrefix) else { return false }
     // Omission is a claim: a service lists all it depends on, and all requirements are listed.
     guard let old else {
       return key.service != nil || key.subject.hasPrefix(TableFacts.requirement)
     }
     if old == "unknown" { return new == "down" || new?.hasPrefix("0 of ") == true }
-    return new.map { old != "at most \($0)" } != false
+    guard let new else { return true }
+
+    let confirmsUpperBound = old == "at most \(new)"
+    return !confirmsUpperBound
   }
 
   /// Returns whether a stated range of seconds, such as `13.0 to 23.8`, covers the current one.
   private static func range(_ old: String?, contains new: String?) -> Bool {
     guard let old else { return true }
     let bounds = [old, new ?? ""].flatMap { $0.split(separator: " to ").compactMap { Double($0) } }
-    return bounds.count == 4 && bounds[0] <= bounds[2] && bounds[3] <= bounds[1]
+    guard bounds.count == 4 else { return false }
+
+    let stated = (earliest: bounds[0], latest: bounds[1])
+    let current = (earliest: bounds[2], latest: bounds[3])
+    return stated.earliest <= current.earliest && current.latest <= stated.latest
   }
 
-  private static func plain(_ word: String) -> String { String(word.filter { $0 != "," }) }
-
   /// Returns a description of the change, or `nil` if there is none.
-  private static func text(_ subject: String, _ old: String?, _ new: String?) -> String? {
+  private static func text(_ subject: String, old: String?, new: String?) -> String? {
     guard old != new else { return nil }
     if subject.hasPrefix(unknownPrefix) {
       return (new == nil ? "now known: " : "now unknown: ") + subject.dropFirst(unknownPrefix.count)
@@ -121,16 +159,20 @@ struct FactChanges {
     if subject.hasPrefix(TableFacts.requirement) {
       return "\(subject): \(old ?? "not listed") → \(new ?? "removed")"
     }
+
     // A component type that cannot cause an outage has no recorded figure.
-    var (before, after) = (old ?? "any", new ?? "any")
-    if let total = before.rangeOfSubstring(" of "),
-      before[total.lowerBound...]
-        == after.suffix(
-          before.distance(from: total.lowerBound, to: before.endIndex))
-    {
-      let rest = before[total.lowerBound...].count
-      (before, after) = (String(before.dropLast(rest)), String(after.dropLast(rest)))
+    let change = transition(from: old ?? "any", to: new ?? "any")
+    return subject.isEmpty ? change : "\(subject): \(change)"
+  }
+
+  /// Joins two figures with an arrow, and omits an unchanged total: `1 of 3` and `0 of 3` give `1 → 0`.
+  private static func transition(from old: String, to new: String) -> String {
+    if let separator = old.rangeOfSubstring(" of ") {
+      let total = old[separator.lowerBound...]
+      if total == new.suffix(total.count) {
+        return "\(old.dropLast(total.count)) → \(new.dropLast(total.count))"
+      }
     }
-    return "\(subject.isEmpty ? "" : "\(subject): ")\(before) → \(after)"
+    return "\(old) → \(new)"
   }
 }

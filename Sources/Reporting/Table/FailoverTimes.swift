@@ -10,20 +10,24 @@ struct FailoverTimes {
   /// Every event that a failure can cause, earliest first.
   let events: [TimelineEvent]
 
-  /// Returns the time as a table cell, or `nil` if it is unknown or no event ends a failover.
-  func time(of component: FailureClass) -> String? {
-    let own = events(ending: component)
-    guard let slowest = own.last else { return nil }
+  /// Returns the duration of a component's failover in words, or `nil` if it is unknown or no event
+  /// ends a failover.
+  func durationText(for component: FailureClass) -> String? {
+    let finalEvents = events(ending: component)
+    guard let slowest = finalEvents.last else { return nil }
     if slowest.time.isUnbounded { return Self.unbounded }
-    if let time = slowest.time.spoken { return time }
+    if let duration = slowest.time.spoken { return duration }
 
-    let afterPowerLoss = own.last { $0.triggers.contains(where: \.unless.isEmpty) }?.time.spoken
-    return afterPowerLoss.map { "\($0) after a power loss" }
+    // The time after a crash is unknown, but the time after a power loss may be known.
+    let afterPowerLoss = finalEvents.last { $0.triggers.contains(where: \.unless.isEmpty) }
+    guard let duration = afterPowerLoss?.time.spoken else { return nil }
+    return "\(duration) after a power loss"
   }
 
   /// The time that an API server may need to leave a dead etcd member, if it lists several.
   var reconnection: String? { events(.memberDropped).last?.time.spoken }
 
+  /// Returns the events that complete a component's failover, earliest first.
   private func events(ending component: FailureClass) -> [TimelineEvent] {
     switch component {
     case .etcdMember: return events(.etcdElection, .memberDropped)

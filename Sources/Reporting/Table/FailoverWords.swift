@@ -12,8 +12,10 @@ struct FailoverWords {
   /// The sentence with the known times, and another if a failover may not finish.
   var sentences: [String] {
     let timed = rows.filter { $0.failover != FailoverTimes.unbounded }
-    var clauses = [takeoverClause(for: timed.filter { $0.failureClass != .loadBalancer })]
-      .compactMap(\.self)
+    var clauses: [String] = []
+    if let takeover = takeoverClause(for: timed.filter { $0.failureClass != .loadBalancer }) {
+      clauses.append(takeover)
+    }
     if let time = timed.first(where: { $0.failureClass == .loadBalancer })?.failover {
       clauses.append("moving the VIP takes \(time)")
     }
@@ -74,14 +76,19 @@ struct FailoverWords {
   /// The inputs that would give the missing failover times.
   private var neededForTimes: String? {
     let inputs = rows.filter(\.lacksTime).compactMap { row -> String? in
-      guard [.apiServer, .loadBalancer].contains(row.failureClass) else {
-        return "the \(row.failureClass == .etcdMember ? "etcd" : "leader election") flags"
+      switch row.failureClass {
+      case .etcdMember: "the etcd flags"
+      case .apiServer: missingBalancerConfig(in: [.haproxy, .nginx])
+      case .loadBalancer: missingBalancerConfig(in: [.keepalived])
+      default: "the leader election flags"
       }
-      let formats: [FormatName] =
-        row.failureClass == .apiServer ? [.haproxy, .nginx] : [.keepalived]
-      return isManaged || formats.contains(where: cluster.formats.contains)
-        ? nil : "the load balancers' config"
     }
     return inputs.isEmpty ? nil : Words.listed(inputs.uniqued)
+  }
+
+  /// Returns `nil` if the load balancer is managed, or the input already has one of these formats.
+  private func missingBalancerConfig(in formats: [FormatName]) -> String? {
+    if isManaged || formats.contains(where: cluster.formats.contains) { return nil }
+    return "the load balancers' config"
   }
 }

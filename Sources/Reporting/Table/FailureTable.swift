@@ -10,24 +10,27 @@ struct FailureTable {
 
   /// The table. It has no column for the fix if that changes no result.
   var grid: ReviewGrid {
-    let current = now.assessment.excludedServices.isEmpty ? [] : [now.baseline]
-    let own = now.reviewed
+    // If a service is already down, the first row shows the state without any failure.
+    let baseline = now.assessment.excludedServices.isEmpty ? [] : [now.baseline]
+    let failures = now.reviewed
     let heading = now.awaitsStart ? "Once it starts" : nil
-    let plain = ReviewGrid(
+    let withoutFix = ReviewGrid(
       kind: .failures, headings: ["Failure", heading ?? "Result"],
-      rows: (current + own).map { row(title(of: $0.failure, in: now), [now.cell(for: $0)]) })
-    guard let fixed else { return plain }
+      rows: (baseline + failures).map { row(title(of: $0.failure, in: now), [now.cell(for: $0)]) })
+    guard let fixed else { return withoutFix }
 
-    // A cluster that is down altogether has no failures of its own to list.
-    let rows =
-      own.isEmpty
-      ? (current + fixed.reviewed).map(\.failure).map { failure in
-        row(title(of: failure, in: fixed), [now, fixed].map { $0.cell(for: failure) })
+    let rows: [ReviewGrid.Row]
+    if failures.isEmpty {
+      // A cluster that is down altogether has no failures to list, so use those after the fix.
+      rows = (baseline + fixed.reviewed).map(\.failure).map { failure in
+        row(title(of: failure, in: fixed), [now.cell(for: failure), fixed.cell(for: failure)])
       }
-      : (current + own).map { row(comparing: $0.failure, with: fixed) }
-    guard rows.contains(where: { $0.cells[1].plainText != $0.cells[2].plainText }) else {
-      return plain
+    } else {
+      rows = (baseline + failures).map { row(comparing: $0.failure, with: fixed) }
     }
+
+    let fixChangesResult = rows.contains { $0.cells[1].plainText != $0.cells[2].plainText }
+    guard fixChangesResult else { return withoutFix }
     return ReviewGrid(
       kind: .failures, headings: ["Failure", heading ?? "Now", fixedLabel], rows: rows)
   }
@@ -52,7 +55,8 @@ struct FailureTable {
 }
 
 extension FailureList {
-  /// Returns the roles that "any machine" stands for, if the verdict leaves out the load balancer.
+  /// Returns a phrase such as `any 1 control-plane node` to replace `any 1 machine`, which would claim
+  /// too much if the verdict does not cover the load balancer. Otherwise, it returns `nil`.
   fileprivate func narrowedPhrase(for failure: ReviewedFailure) -> String? {
     let count: Int
     switch failure {
@@ -66,7 +70,7 @@ extension FailureList {
       $0 == .controlPlaneNode || $0 == .etcdMachine
     }
     let hasOtherMachines = Set(kinds).count > roles.count
-    guard !hasOtherMachines, assessment.machineTolerance ?? 0 > 0,
+    guard !hasOtherMachines, assessment.survivesAnyMachine,
       !Headline(assessment).includesClientAccess
     else { return nil }
 

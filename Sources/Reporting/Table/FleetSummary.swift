@@ -23,9 +23,10 @@ package struct FleetSummary {
       let cluster = assessment.cluster
       let isFailing = summary.overallStanding == .fatal
       let isOpen = summary.standing == .open || count(.notProven) > 0
+      let group = if isFailing { 0 } else if isOpen { 1 } else { 2 }
       let isSingle = cluster.isControlPlaneComplete && cluster.controlPlaneNodes.count == 1
       return [
-        isFailing ? 0 : isOpen ? 1 : 2,
+        group,
         [Profile.prod, .standard, .lab].firstIndex(of: profile) ?? 0,
         assessment.status(of: .controlPlane) == .down ? 0 : 1,
         isSingle ? 1 : 0,
@@ -41,8 +42,9 @@ package struct FleetSummary {
         ? "none" : parts.map { "\(count($0)) \($0.word)" }.joined(separator: ", ")
     }
 
-    /// Clusters with the same name have their path appended, which would repeat the next column.
+    /// The text for each column of `header`.
     var cells: [String] {
+      // Clusters with the same name have their path appended, which would repeat the next column.
       var identity = assessment.cluster.identity
       if identity.path == path { identity.path = nil }
       return [
@@ -55,6 +57,21 @@ package struct FleetSummary {
 
   private static let header = ["Cluster", "Path", "Profile", "Requirements", "Fault tolerance"]
 
+  /// The positions in `header`.
+  private enum Column {
+    static let name = 0
+    static let path = 1
+    static let profile = 2
+    static let requirements = 3
+    static let verdict = 4
+
+    /// The choices of columns before the verdict, widest first.
+    static let layouts = [
+      [name, path, profile, requirements], [name, profile, requirements], [name, requirements],
+      [name],
+    ]
+  }
+
   private let rows: [Row]
 
   /// Creates the summary of a report. `profile` returns the profile that applies to a cluster.
@@ -66,7 +83,9 @@ package struct FleetSummary {
         path: report.files.file(assessment.cluster.anchor.file)?.path ?? "",
         requirements: RequirementResult.all(of: assessment))
     }
-    let ranks = rows.enumerated().map { $1.sortKey + [$0] }
+
+    // The index breaks ties, so that equal clusters keep their order.
+    let ranks = rows.enumerated().map { index, row in row.sortKey + [index] }
     self.rows = rows.indices.sorted { ranks[$0].lexicographicallyPrecedes(ranks[$1]) }
       .map { rows[$0] }
   }
@@ -81,22 +100,27 @@ package struct FleetSummary {
     let widths = Self.header.indices.map { column in
       grid.map { DisplayWidth.of($0[column]) }.max() ?? 0
     }
-    func indent(_ columns: [Int]) -> Int { columns.reduce(2) { $0 + widths[$1] + 2 } }
-    let columns = [[0, 1, 2, 3], [0, 2, 3], [0, 3], [0]].first {
-      indent($0) + min(widths[4], Self.minVerdictWidth) <= terminal.width
-    }
+
+    // The mark takes two characters, and so does the gap after each column.
+    func width(of columns: [Int]) -> Int { columns.map { widths[$0] + 2 }.reduce(2, +) }
+    let verdictWidth = min(widths[Column.verdict], Self.minVerdictWidth)
+    let columns = Column.layouts.first { width(of: $0) + verdictWidth <= terminal.width }
+
     func lines(_ cells: [String], mark: String, _ role: Theme.Role?) -> [String] {
+      let verdict = cells[Column.verdict]
       guard let columns else {
-        return terminal.paragraph("\(cells[0]): \(cells[4])", first: mark, rest: "    ", role)
+        return terminal.paragraph(
+          "\(cells[Column.name]): \(verdict)", first: mark, rest: "    ", role)
       }
-      let lead = columns.map { Terminal.padded(cells[$0], widths[$0] + 2) }.joined()
-      return Terminal.wrapped(cells[4], terminal.width - indent(columns)).enumerated().map {
-        index, text in
-        index == 0
-          ? mark + terminal.theme.paint(lead + text, role)
-          : Terminal.padded("", indent(columns)) + terminal.theme.paint(text, role)
+
+      let leadingCells = columns.map { Terminal.padded(cells[$0], widths[$0] + 2) }.joined()
+      let indent = width(of: columns)
+      return Terminal.wrapped(verdict, terminal.width - indent).enumerated().map { index, text in
+        if index == 0 { return mark + terminal.theme.paint(leadingCells + text, role) }
+        return Terminal.padded("", indent) + terminal.theme.paint(text, role)
       }
     }
+
     let body = zip(rows, grid.dropFirst()).flatMap { row, cells in
       lines(cells, mark: row.summary.mark, row.summary.standing == .fatal ? .error : nil)
     }
@@ -110,8 +134,9 @@ package struct FleetSummary {
         Self.header,
         rows.map { row in
           var cells = row.cells.map(Markdown.escaped)
-          if row.count(.notMet) > 0 { cells[3] = Markdown.strong(cells[3]) }
-          if row.summary.standing == .fatal { cells[4] = Markdown.strong(cells[4]) }
+          func emphasize(_ column: Int) { cells[column] = Markdown.strong(cells[column]) }
+          if row.count(.notMet) > 0 { emphasize(Column.requirements) }
+          if row.summary.standing == .fatal { emphasize(Column.verdict) }
           return cells
         }))
   }

@@ -25,35 +25,55 @@ struct PlacementTable {
 
   /// The grid; `nil` if no machine has a failure domain.
   var grid: ReviewGrid? {
-    var levels = cluster.levelsWidestFirst.filter { level in
-      machines.contains { $0.places.contains { $0.level == level } }
-    }
-    func place(of machine: Machine) -> [String] {
-      levels.map { level in
-        machine.places.first { $0.level == level }?.names.joined(separator: " + ") ?? "unknown"
-      }
-    }
-    // The narrowest types give way first.
-    while machines.map(place).uniqued.count > FailureMatrix.maxDomainRows, levels.count > 1,
-      let index = levels.lastIndex(where: { $0 != cluster.mainLevel })
-    {
-      levels.remove(at: index)
-    }
+    let levels = shownLevels
     if levels.isEmpty { return nil }
-    let byPlace = Dictionary(grouping: machines, by: place)
-    var groups = byPlace.sorted { $0.key.lexicographicallyPrecedes($1.key, by: Element.precedes) }
-    if groups.count > FailureMatrix.maxDomainRows {
-      let rest = groups.dropFirst(FailureMatrix.maxDomainRows - 1)
-      groups = groups.dropLast(rest.count) + [(["\(rest.count) more"], rest.flatMap(\.value))]
+
+    // The columns of the control-plane nodes come first.
+    let controlPlaneNodes = machines.filter { $0.tiers.contains(.server) }
+    let roleColumns = (controlPlaneNodes + machines).map(roles).uniqued
+    let rows = machinesByDomain(at: levels).map { domains, machines in
+      let machineCells = roleColumns.map { column in
+        names(of: machines.filter { roles(of: $0) == column })
+      }
+      return ReviewGrid.Row(cells: (domains + machineCells).map { .init($0) })
     }
-    let columns = machines.filter { $0.tiers.contains(.server) }.map(roles) + machines.map(roles)
-    let rows = groups.map { place, machines in
-      let cells =
-        place + columns.uniqued.map { own in names(of: machines.filter { roles(of: $0) == own }) }
-      return ReviewGrid.Row(cells: cells.map { .init($0) })
-    }
-    let headings = levels.map { Words.noun(of: FailureClass.domain($0)) } + columns.uniqued
+
+    let headings = levels.map { Words.noun(of: FailureClass.domain($0)) } + roleColumns
     return ReviewGrid(kind: .placement, headings: headings.map(\.sentenceCased), rows: rows)
+  }
+
+  /// The failure-domain types that get a column. While there are too many rows, the narrowest type
+  /// other than the main one is dropped.
+  private var shownLevels: [String] {
+    let usedLevels = Set(machines.flatMap(\.places).map(\.level))
+    var levels = cluster.levelsWidestFirst.filter { usedLevels.contains($0) }
+    while levels.count > 1 {
+      let rowCount = Set(machines.map { domainNames(of: $0, at: levels) }).count
+      guard rowCount > FailureMatrix.maxDomainRows,
+        let narrowest = levels.lastIndex(where: { $0 != cluster.mainLevel })
+      else { break }
+      levels.remove(at: narrowest)
+    }
+    return levels
+  }
+
+  /// Returns the machines of each row, sorted by domain. If there are too many rows, the last one
+  /// combines the rest.
+  private func machinesByDomain(at levels: [String]) -> [(domains: [String], machines: [Machine])] {
+    let groups = Dictionary(grouping: machines) { domainNames(of: $0, at: levels) }
+      .sorted { $0.key.lexicographicallyPrecedes($1.key, by: Element.precedes) }
+      .map { (domains: $0.key, machines: $0.value) }
+    guard groups.count > FailureMatrix.maxDomainRows else { return groups }
+
+    let rest = groups.dropFirst(FailureMatrix.maxDomainRows - 1)
+    return groups.dropLast(rest.count) + [(["\(rest.count) more"], rest.flatMap(\.machines))]
+  }
+
+  /// Returns the name of the machine's failure domain of each type.
+  private func domainNames(of machine: Machine, at levels: [String]) -> [String] {
+    levels.map { level in
+      machine.places.first { $0.level == level }?.names.joined(separator: " + ") ?? "unknown"
+    }
   }
 
   /// The etcd hosts that the table prints by name.
@@ -65,29 +85,37 @@ struct PlacementTable {
   /// The number of machines in each cell that does not name them all. A stored table records `role`, so
   /// its spelling must not change.
   var counts: [(count: Int, role: String, places: [FailureDomain])] {
-    let cells = machines.grouped(by: {
-      [roles(of: $0)] + $0.places.flatMap { [$0.level] + $0.names }
+    let cells = machines.grouped(by: { machine in
+      [roles(of: machine)] + machine.places.flatMap { [$0.level] + $0.names }
     })
-    return cells.filter { $0.count > Self.maxNames || $0.contains(where: isUnnamed) }.map { cell in
+    let countedCells = cells.filter { $0.count > Self.maxNames || $0.contains(where: isUnnamed) }
+
+    return countedCells.map { cell in
       let tiers = cell[0].tiers
       let role =
-        tiers.contains(.server)
-        ? "control-plane node" : tiers.contains(.member) ? "etcd host" : "load balancer"
+        if tiers.contains(.server) {
+          "control-plane node"
+        } else if tiers.contains(.member) {
+          "etcd host"
+        } else {
+          "load balancer"
+        }
       return (cell.count, role, cell[0].places)
     }
   }
 
+  /// Returns the heading of a machine's column, such as `control plane and etcd`.
   private func roles(of machine: Machine) -> String {
     if machine.tiers == [.balancer] { return "load balancers" }
     let isLearner =
       !machine.members.isEmpty && machine.members.allSatisfy { cluster.etcd.members[$0].isLearner }
     let isKubeVIP = machine.balancers.allSatisfy { cluster.balancers[$0].kind == .kubeVIP }
-    let names: [(PictureMachines.Tier, String)] = [
+    let roles: [(tier: PictureMachines.Tier, name: String)] = [
       (.server, "control plane"),
       (.member, (cluster.usesDqlite ? "dqlite" : "etcd") + (isLearner ? " learner" : "")),
       (.balancer, isKubeVIP ? "kube-vip" : "load balancer"),
     ]
-    return Words.listed(names.filter { machine.tiers.contains($0.0) }.map(\.1))
+    return Words.listed(roles.filter { machine.tiers.contains($0.tier) }.map(\.name))
   }
 
   /// Returns the user's names for the machines, or their number if the input only counts them.
@@ -99,6 +127,7 @@ struct PlacementTable {
     return shown.joined(separator: ", ") + (rest > 0 ? " and \(rest) more" : "")
   }
 
+  /// Returns whether the machine's name is generated, because the input only counts it.
   private func isUnnamed(_ machine: Machine) -> Bool {
     if machine.tiers == [.balancer] {
       return machine.balancers.allSatisfy { cluster.balancers[$0].isUnnamed }

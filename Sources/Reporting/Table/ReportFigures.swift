@@ -2,6 +2,9 @@ internal import Syntax
 
 /// Compares the figures of two JSON reports, ignoring sentences and keys that only one report has.
 enum ReportFigures {
+  /// A number or Boolean, with a path such as `cluster prod: etcd.quorum`.
+  private typealias Figure = (path: String, value: String)
+
   /// Returns a line for each number or Boolean under `etcd` or `services` that differs.
   static func changes(from old: [UInt8], to new: [UInt8], renamed: [String: String]) -> [String] {
     let current = Dictionary(figures(in: new), uniquingKeysWith: { first, _ in first })
@@ -11,13 +14,12 @@ enum ReportFigures {
     }
   }
 
-  private static func figures(in bytes: [UInt8], renamed: [String: String] = [:]) -> [(
-    String, String
-  )] {
+  /// Returns the figures of a report. `renamed` maps the old names of clusters to their new ones.
+  private static func figures(in bytes: [UInt8], renamed: [String: String] = [:]) -> [Figure] {
     let file = SourceFile(id: FileID(0), path: "", bytes: bytes)
     guard let clusters = JSONParser.parse(file).documents.first?.root["clusters"] else { return [] }
     return Array(clusters.items).flatMap { cluster in
-      ["etcd", "services"].flatMap { key -> [(String, String)] in
+      ["etcd", "services"].flatMap { key -> [Figure] in
         guard let node = cluster[key] else { return [] }
         let name = cluster["name"]?.text ?? ""
         return figures(in: node, at: "cluster \(renamed[name] ?? name): \(key)")
@@ -25,7 +27,7 @@ enum ReportFigures {
     }
   }
 
-  private static func figures(in node: DataNode, at path: String) -> [(String, String)] {
+  private static func figures(in node: DataNode, at path: String) -> [Figure] {
     switch node.kind {
     case .scalar:
       if node.style != .plain || node.isNull { return [] }
@@ -36,7 +38,7 @@ enum ReportFigures {
       return node.entries.flatMap { figures(in: $0.value, at: "\(path).\($0.key.text)") }
     case .sequence:
       // Items are matched by name, so that a later release can insert others between them.
-      return node.items.enumerated().flatMap { index, item -> [(String, String)] in
+      return node.items.enumerated().flatMap { index, item -> [Figure] in
         let name = item["name"] ?? item["class"] ?? item["event"]
         return figures(in: item, at: "\(path)[\(name?.text ?? String(index))]")
       }

@@ -46,13 +46,18 @@ package struct RequirementResult {
 
   /// Returns the reason for the status, with the cause of an outage.
   func reason(in failures: FailureList) -> String? {
-    (witness.isEmpty ? nil : failures.explanation(ofLosing: witness)) ?? detail
+    if witness.isEmpty { return detail }
+    return failures.explanation(ofLosing: witness) ?? detail
   }
 
   static func grid(of results: [RequirementResult], failures: FailureList) -> ReviewGrid {
     let rows = results.map { result in
       let tone: ReviewGrid.Tone =
-        result.status == .met ? .good : result.status == .notMet ? .alarm : .doubtful
+        switch result.status {
+        case .met: .good
+        case .notMet: .alarm
+        case .notProven: .doubtful
+        }
       return ReviewGrid.Row(cells: [
         .init(result.text.sentenceCased),
         .init(result.result, detail: result.reason(in: failures), tone),
@@ -66,34 +71,38 @@ package struct RequirementResult {
     status = outcome.status
     scope = outcome.scope
     witness = outcome.status == .notMet ? outcome.witness : []
+
     switch outcome.kind {
     case .survive(let entry, let survival):
-      let scope = entry.service == .controlPlane ? "" : " (\(entry.service.spoken))"
+      let failures = Self.words(for: entry.failures)
+      let serviceSuffix = entry.service == .controlPlane ? "" : " (\(entry.service.spoken))"
       id = "\(entry.service.rawValue)/\(Self.id(of: entry.failures))"
-      (text, detail) = (
-        "survive \(Self.words(for: entry.failures))\(scope)", Self.detail(survival, in: cluster)
-      )
-      demand = "survive the loss of any \(Self.words(for: entry.failures))\(scope)"
-      loss = scope.isEmpty ? "any \(Self.words(for: entry.failures))" : nil
+      text = "survive \(failures)\(serviceSuffix)"
+      demand = "survive the loss of any \(failures)\(serviceSuffix)"
+      detail = Self.detail(survival, in: cluster)
+      loss = entry.service == .controlPlane ? "any \(failures)" : nil
     case .maintenance(let failures, let survival):
       id = "maintenance/\(Self.id(of: failures))"
       text = "survive \(Self.words(for: failures)) while a node is drained"
       demand = text
       detail = Self.detail(survival, in: cluster)
     case .availability(let limit, let expected):
-      (id, text) = (
-        "unavailability/\(limit)",
-        "\(Self.percent(1 - limit)) availability of API writes (down at most \(Self.downtime(limit)))"
-      )
-      demand = "be \(Self.percent(1 - limit)) available"
-      detail =
-        expected.map { "down \(Self.downtime($0))" }
-        ?? (status == .notMet
-          ? Self.detail(.fails(witness: []), in: cluster) : assessment.status(of: .apiWrite).reason)
-        ?? "no failure rate under assumptions applies"
+      let percentage = Self.percent(1 - limit)
+      id = "unavailability/\(limit)"
+      text = "\(percentage) availability of API writes (down at most \(Self.downtime(limit)))"
+      demand = "be \(percentage) available"
+      if let expected {
+        detail = "down \(Self.downtime(expected))"
+      } else if status == .notMet {
+        detail = Self.detail(.fails(witness: []), in: cluster)
+      } else {
+        detail =
+          assessment.status(of: .apiWrite).reason ?? "no failure rate under assumptions applies"
+      }
     case .takeover(let limit, let latest):
       let duration = GoDuration.format(limit)
-      (id, text) = ("takeover/\(duration)", "controller and scheduler failover within \(duration)")
+      id = "takeover/\(duration)"
+      text = "controller and scheduler failover within \(duration)"
       demand = "fail over within \(duration)"
       let tenths = Int(((latest.values.max() ?? 0) * 10).rounded())
       detail =
@@ -101,13 +110,15 @@ package struct RequirementResult {
         ? "no standby with known leader election settings"
         : "up to \(tenths.decimals(per: 10)) s"
     case .certificateOrBackup(let result):
-      let subject = result.key == "dataLoss" ? "data loss of at most" : "certificates valid for"
-      (id, text) = ("\(result.key)/\(result.limit.value)", "\(subject) \(result.limit.value)")
-      demand =
-        result.key == "dataLoss" ? "lose at most \(result.limit.value) of data" : "have \(text)"
+      let limit = result.limit.value
+      let isDataLoss = result.key == "dataLoss"
+      id = "\(result.key)/\(limit)"
+      text = isDataLoss ? "data loss of at most \(limit)" : "certificates valid for \(limit)"
+      demand = isDataLoss ? "lose at most \(limit) of data" : "have \(text)"
       detail = result.detail
     case .unread(let key):
-      (id, text) = ("unread/\(key)", key)
+      id = "unread/\(key)"
+      text = key
       demand = "meet \(key)"
       detail = "not understood"
     }

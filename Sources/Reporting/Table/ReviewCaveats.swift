@@ -19,7 +19,7 @@ struct ReviewCaveats {
     let lists = CaveatLists(assessment, summary: summary, hasFailoverTimes: components != nil)
     hints =
       lists.missingInputs.map { "For a more certain result, provide \($0)." } + lists.authorNotes
-    hints += [components?.failover.hintOnMissingTimes].compactMap(\.self)
+    if let hint = components?.failover.hintOnMissingTimes { hints.append(hint) }
 
     // A positive verdict may go on: "It survives the loss of any 1 zone if the load balancers are…".
     let isVerdictPositive = summary.isSurvival
@@ -32,11 +32,11 @@ struct ReviewCaveats {
     ])
 
     let areDomainsExplained = domainSentence != nil
-    let nodeCountSource = summary.source
-    let doubts = Self.labeled([
-      ("Unknown", lists.unknowns(includingDomains: !areDomainsExplained)),
-      ("Source", [nodeCountSource].compactMap(\.self)),
-    ])
+    var doubts = Self.labeled([("Unknown", lists.unknowns(includingDomains: !areDomainsExplained))])
+    if let nodeCountSource = summary.source {
+      doubts += Self.labeled([("Source", [nodeCountSource])])
+    }
+
     // The doubts explain an undecided verdict, so they follow it directly.
     let isVerdictUndecided = summary.standing == .open
     if isVerdictUndecided {

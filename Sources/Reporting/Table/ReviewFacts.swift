@@ -15,20 +15,21 @@ enum ReviewFacts {
     if let store = cluster.stated.otherDatastore {
       facts = [("Datastore", "\(store.value) instead of etcd")]
     }
-    let lists = endpoints(cluster).dropFirst(2)
+
     if !hasComponents || !cluster.isControlPlaneComplete {
       facts.append(("API servers", apiServers(cluster)))
-    } else if !lists.isEmpty {
-      facts.append(("API servers", String(lists)))
+    } else if let endpoints = etcdEndpoints(cluster) {
+      facts.append(("API servers", endpoints))
     }
+
     let unnamed = cluster.nodes.filter(\.isUnnamed).map(\.name)
     if !unnamed.isEmpty {
-      facts.append(
-        (
-          "Names",
-          "\(Words.few(unnamed)) \(unnamed.count == 1 ? "is a placeholder for an unnamed node" : "are placeholders for unnamed nodes")"
-        ))
+      let predicate =
+        unnamed.count == 1
+        ? "is a placeholder for an unnamed node" : "are placeholders for unnamed nodes"
+      facts.append(("Names", "\(Words.few(unnamed)) \(predicate)"))
     }
+
     facts += clientPath(cluster)
     switch cluster.stated.kubeletPath?.value {
     case .machine(let name): facts.append(("Kubelets", "connect only to \(name)"))
@@ -42,20 +43,23 @@ enum ReviewFacts {
     return facts
   }
 
+  /// Returns a phrase such as `3 members, stacked, quorum 2, can lose 1`.
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {
-    let placement = cluster.placement(of: etcd)
     let kind =
-      placement == .unknown
-      ? "" : placement == .mixed ? ", partly stacked" : ", \(placement.rawValue)"
+      switch cluster.placement(of: etcd) {
+      case .unknown: ""
+      case .mixed: ", partly stacked"
+      case let placement: ", \(placement.rawValue)"
+      }
     if case .atLeast(let count) = etcd.membership {
       return "member count unknown (at least \(count))\(kind)"
     }
+
     let voters = etcd.voters.count
     let learners = etcd.members.count - voters
-    let more = learners > 0 ? " and \(Words.counted(learners, "learner"))" : ""
-    return
-      "\(Words.counted(voters, learners > 0 ? "voting member" : "member"))\(more)\(kind), "
-      + "quorum \(etcd.quorum), can lose \(etcd.tolerance)"
+    var members = Words.counted(voters, learners > 0 ? "voting member" : "member")
+    if learners > 0 { members += " and \(Words.counted(learners, "learner"))" }
+    return "\(members)\(kind), quorum \(etcd.quorum), can lose \(etcd.tolerance)"
   }
 
   private static func apiServers(_ cluster: Cluster) -> String {
@@ -63,30 +67,34 @@ enum ReviewFacts {
     guard cluster.isControlPlaneComplete else {
       return "count unknown (at least \(max(1, count)))"
     }
-    return "\(count)\(endpoints(cluster))"
+    guard let endpoints = etcdEndpoints(cluster) else { return "\(count)" }
+    return "\(count), \(endpoints)"
   }
 
-  private static func endpoints(_ cluster: Cluster) -> String {
+  /// Returns a clause on the etcd members that the API servers list, or `nil` if those are unknown.
+  private static func etcdEndpoints(_ cluster: Cluster) -> String? {
     let total = cluster.etcd.members.count
-    let lists = cluster.apiServers.map { $0.servers.members.count }
+    let counts = cluster.apiServers.map { $0.servers.members.count }
     let isKnown = cluster.apiServers.allSatisfy { $0.servers.unknownReason == nil }
-    guard cluster.etcd.isComplete, isKnown, let listed = lists.min(), let most = lists.max() else {
-      return ""
-    }
-    guard listed == most else {
-      return ", each lists \(listed) to \(most) of \(total) etcd members"
-    }
+    guard cluster.etcd.isComplete, isKnown, let fewest = counts.min(), let most = counts.max()
+    else { return nil }
+    if fewest != most { return "each lists \(fewest) to \(most) of \(total) etcd members" }
+
     let isLocal = cluster.apiServers.allSatisfy {
       $0.listsOnlyLocalMember(of: cluster.etcd.members)
     }
-    if listed == 1, isLocal {
-      return cluster.isEtcdAssumedLocal ? "" : ", each uses its local etcd member"
+    if most == 1, isLocal {
+      return cluster.isEtcdAssumedLocal ? nil : "each uses its local etcd member"
     }
-    if listed == total {
-      let all = total == 1 ? "the only" : total == 2 ? "both" : "all \(total)"
-      return ", each lists \(all) etcd \(Words.noun("member", for: total))"
-    }
-    return ", each lists \(listed) of \(total) etcd members"
+    if most != total { return "each lists \(most) of \(total) etcd members" }
+
+    let all =
+      switch total {
+      case 1: "the only"
+      case 2: "both"
+      default: "all \(total)"
+      }
+    return "each lists \(all) etcd \(Words.noun("member", for: total))"
   }
 
   /// Returns the facts on how clients reach the API, then on the workers' node-local proxies.
@@ -97,25 +105,33 @@ enum ReviewFacts {
       let endpoint = address.map { " (\($0))" } ?? ""
       return [("Clients", "connect only to \(cluster.nodes[node].name)\(endpoint)\(bypass)")]
     }
-    let workers = cluster.balancers.filter { $0.kind == .nodeLocal }
+
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
-    let balancers = ([balancerList(shared, of: cluster)] + [address]).compactMap(\.self).joined(
-      separator: ", ")
-    let label = shared.isEmpty ? "Clients" : "Load balancers"
-    return (balancers.isEmpty ? [] : [(label, balancers)])
-      + (balancerList(workers, of: cluster).map { [("Worker proxies", $0)] } ?? [])
+    var parts: [String] = []
+    if let list = balancerList(shared, of: cluster) { parts.append(list) }
+    if let address { parts.append(address) }
+    let path = parts.joined(separator: ", ")
+
+    var facts: [Fact] = []
+    if !path.isEmpty { facts.append((shared.isEmpty ? "Clients" : "Load balancers", path)) }
+
+    let nodeLocal = cluster.balancers.filter { $0.kind == .nodeLocal }
+    if let list = balancerList(nodeLocal, of: cluster) { facts.append(("Worker proxies", list)) }
+    return facts
   }
 
   /// Returns a list such as `lb-1, lb-2 (haproxy)`, or `nil` if there are no load balancers.
   private static func balancerList(_ balancers: [LoadBalancer], of cluster: Cluster) -> String? {
+    if balancers.isEmpty { return nil }
+
+    // Consecutive load balancers of one kind share the suffix that names it.
     var groups: [(kind: String, names: [String])] = []
     for balancer in balancers {
       let kind = balancer.kind == .kubeVIP && balancer.node != nil ? "" : kind(of: balancer)
       if groups.last?.kind != kind { groups.append((kind, [])) }
       groups[groups.count - 1].names.append(cluster.title(of: balancer))
     }
-    return groups.isEmpty
-      ? nil : groups.map { $0.names.joined(separator: ", ") + $0.kind }.joined(separator: ", ")
+    return groups.map { $0.names.joined(separator: ", ") + $0.kind }.joined(separator: ", ")
   }
 
   private static func kind(of balancer: LoadBalancer) -> String {
@@ -132,10 +148,10 @@ enum ReviewFacts {
 
   /// Returns the caveats on failover times that have no bound.
   static func timeCaveats(_ assessment: Assessment) -> [String] {
-    guard
-      (assessment.ofWorkingServices.tolerance(of: .controlPlane, against: .node)?.figures?.bestCase
-        ?? 0) > 0
-    else { return [] }
+    // There is no failover unless the control plane survives the loss of some node.
+    let nodeTolerance = assessment.ofWorkingServices.tolerance(of: .controlPlane, against: .node)
+    guard let bestCase = nodeTolerance?.figures?.bestCase, bestCase > 0 else { return [] }
+
     return assessment.timelineEvents.filter { $0.time.isUnbounded && !$0.needsBalancerConfig }
       .map { "the load balancer can keep trying a failed API server: \($0.setting)" }.uniqued
   }
@@ -143,10 +159,10 @@ enum ReviewFacts {
   /// Returns the events that end a failover, each with its time and the setting behind it.
   static func timeGrid(_ assessment: Assessment) -> ReviewGrid {
     let hasBalancers = !assessment.cluster.balancers.isEmpty
-    let rows = assessment.timelineEvents.filter { hasBalancers || !$0.needsBalancerConfig }.map(
-      \.cells
-    ).uniqued.map { cells in
-      ReviewGrid.Row(cells: [cells[1], cells[0], cells[2]].map { .init($0) })
+    let events = assessment.timelineEvents.filter { hasBalancers || !$0.needsBalancerConfig }
+    let rows = events.map(\.cells).uniqued.map { cells in
+      let (duration, event, setting) = (cells[0], cells[1], cells[2])
+      return ReviewGrid.Row(cells: [.init(event), .init(duration), .init(setting)])
     }
     return ReviewGrid(kind: .times, headings: ["Event", "Time", "Depends on"], rows: rows)
   }

@@ -32,29 +32,30 @@ struct ReviewTable {
     let review = report.reviews[assessment.cluster.name]
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
     let requirements = RequirementResult.all(of: assessment)
-    var summary = assessment.summaryWithoutFix
-    summary.unknown.removeAll { if case .moreInputs = $0 { true } else { false } }
-    summary.assumed += assessment.reviewAssumptions
+    let summary = Self.summary(of: assessment)
     let errors = review?.findings.filter { $0.severity == .error } ?? []
     let components = evaluated.isPartial ? nil : ComponentTable(evaluated, errors: errors)
     let failures = FailureList(evaluated)
     let caveats = ReviewCaveats(
       assessment, summary: summary, failures: failures, components: components, fixed: review?.fixed
     )
+
     let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
     self.name = name ?? assessment.cluster.name
     self.summary = summary
     standing = isOpen ? .open : summary.overallStanding
     scenarios = report.isDetailed ? ScenarioTable(evaluated.ofWorkingServices) : nil
-    qualification = (caveats.opening + Self.outlook(assessment, summary, review)).joined(
-      separator: " ")
+    let sentences = caveats.opening + Self.outlook(assessment, summary, review)
+    qualification = sentences.joined(separator: " ")
 
     blocks += RequirementResult.grid(of: requirements, failures: failures).blocks
     // A startup error comes first, because the failures matter only once it is fixed.
     let results = Self.blocks(for: failures, review: review)
     let findings = review?.blocks(namingRules: report.isDetailed && !report.hasExcerpts) ?? []
-    blocks += failures.awaitsStart || failures.isDown ? findings + results : results + findings
+    let showsFindingsFirst = failures.awaitsStart || failures.isDown
+    blocks += showsFindingsFirst ? findings + results : results + findings
 
+    // The topology replaces a missing table of components. Otherwise, it is one of the details.
     let facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
     if components == nil { add(facts, title: "Topology") }
     if let components, !components.rows.isEmpty {
@@ -63,12 +64,23 @@ struct ReviewTable {
     blocks += PlacementTable(assessment).grid?.blocks ?? []
     add(assessment.availabilityFacts, title: "Availability")
     add(caveats.closing, title: nil)
+
     guard let scenarios else { return }
     details = Self.details(
       scenarios, times: components == nil ? nil : ReviewFacts.timeGrid(evaluated),
       topology: components == nil ? [] : facts, hints: caveats.hints)
   }
 
+  /// Returns the summary, adapted for a review page.
+  private static func summary(of assessment: Assessment) -> Summary {
+    var summary = assessment.summaryWithoutFix
+    // The page lists every missing fact, so it needs no count of further ones.
+    summary.unknown.removeAll { if case .moreInputs = $0 { true } else { false } }
+    summary.assumed += assessment.reviewAssumptions
+    return summary
+  }
+
+  /// Returns the table of failures and its note, or nothing if it has no rows.
   private static func blocks(for failures: FailureList, review: ClusterReview?) -> [Block] {
     let afterFix = review?.fixed.map { FailureList($0.typicalTopology?.assessment ?? $0) }
     let grid = FailureTable(now: failures, fixed: afterFix, fixedLabel: review?.fixedLabel ?? "")
@@ -98,21 +110,28 @@ struct ReviewTable {
   )
     -> [String]
   {
-    let supposition =
-      assessment.cluster.isControlPlaneComplete
-      ? "an etcd member on each control-plane node" : "3 control-plane nodes"
+    var sentences: [String] = []
+    if let now = summary.now, now != summary.headline { sentences.append("Now: \(now).") }
+
+    if let onceFixed = summary.onceFixed {
+      if summary.awaitsRepair {
+        sentences.append("Once repaired: \(onceFixed).")
+      } else {
+        let clause = assessment.onceStarted.map { Headline($0).clause } ?? onceFixed
+        sentences.append("Once it starts, \(clause).")
+      }
+    }
+
+    if assessment.typicalTopology != nil {
+      let supposition =
+        assessment.cluster.isControlPlaneComplete
+        ? "an etcd member on each control-plane node" : "3 control-plane nodes"
+      sentences.append("The figures below assume \(supposition).")
+    }
+    if let outcome = summary.hypothetical { sentences.append("In that case, \(outcome.text).") }
+
     let hasSinglePoint = summary.standing == .fatal || Headline(assessment).fatalCrash != nil
-    let lines: [String?] = [
-      summary.now.flatMap { $0 == summary.headline ? nil : "Now: \($0)." },
-      summary.onceFixed.map { text in
-        summary.awaitsRepair
-          ? "Once repaired: \(text)."
-          : "Once it starts, \(assessment.onceStarted.map { Headline($0).clause } ?? text)."
-      },
-      assessment.typicalTopology.map { _ in "The figures below assume \(supposition)." },
-      summary.hypothetical.map { "In that case, \($0.text)." },
-      review?.isEmpty == true && !hasSinglePoint ? "No findings." : nil,
-    ]
-    return lines.compactMap(\.self)
+    if review?.isEmpty == true, !hasSinglePoint { sentences.append("No findings.") }
+    return sentences
   }
 }

@@ -3,28 +3,37 @@ internal import FaultTolerance
 internal import Syntax
 
 extension ScenarioTable {
+  /// The result of cutting off one failure domain, with an outcome for each service.
+  private struct IsolationEffect: Hashable {
+    let remark: String
+    let outcomes: [MatrixOutcome]
+
+    func row(title: String) -> Row {
+      Row(title: title, contents: "", remark: remark, answers: outcomes.map { Answer(outcome: $0) })
+    }
+  }
+
   /// Returns a row for each site or zone that is cut off, with the status on the side that keeps quorum.
   static func linkRows(_ assessment: Assessment, services: [Service]) -> [Row] {
-    let all = assessment.isolations
+    let isolations = assessment.isolations
+    guard let first = isolations.first else { return [] }
+
     // With two domains, isolating either one cuts the same link.
-    let effects = all.prefix(all.count == 2 ? 1 : all.count).map { isolation in
-      (
-        name: isolation.domain.name,
-        effect: effect(of: isolation, other: all.count == 2 ? all[1].domain : nil, on: services)
-      )
+    if isolations.count == 2 {
+      let title = "link between \(Words.listed(isolations.map(\.domain.name)))"
+      return [effect(of: first, other: isolations[1].domain, on: services).row(title: title)]
     }
-    let level = all.first?.domain.failureClass.name ?? ""
-    func key(_ effect: (remark: String, outcomes: [MatrixOutcome])) -> String { "\(effect)" }
-    return (all.count == 3 ? rowsBetweenSites(of: assessment, services: services) : [])
-      + effects.map(\.effect).uniqued(by: key).map { effect in
-        let names = effects.filter { key($0.effect) == key(effect) }.map(\.name)
-        return Row(
-          title: all.count == 2
-            ? "link between \(Words.listed(all.map(\.domain.name)))"
-            : "\(DomainType(level).noun) \(Words.listed(names, "or")) isolated",
-          contents: "", remark: effect.remark,
-          answers: effect.outcomes.map { Answer(outcome: $0) })
-      }
+
+    var rows = isolations.count == 3 ? rowsBetweenSites(of: assessment, services: services) : []
+    let noun = DomainType(first.domain.failureClass.name).noun
+    let domains = isolations.map { isolation in
+      (name: isolation.domain.name, effect: effect(of: isolation, other: nil, on: services))
+    }
+    for group in domains.grouped(by: \.effect) {
+      let names = Words.listed(group.map(\.name), "or")
+      rows.append(group[0].effect.row(title: "\(noun) \(names) isolated"))
+    }
+    return rows
   }
 
   /// Returns the rows for a cut link between two of three domains, which both still reach the third.
@@ -40,36 +49,42 @@ extension ScenarioTable {
     }
   }
 
-  private static func effect(of isolation: Isolation, other: Element?, on services: [Service]) -> (
-    remark: String, outcomes: [MatrixOutcome]
-  ) {
-    let level = isolation.domain.failureClass.name
+  /// Returns the status of the services on the side that keeps quorum. `other` is the opposite
+  /// domain if there are only two.
+  private static func effect(of isolation: Isolation, other: Element?, on services: [Service])
+    -> IsolationEffect
+  {
+    let noun = DomainType(isolation.domain.failureClass.name).noun
+    let isolatedName = other == nil ? "the isolated \(noun)" : Words.spoken(isolation.domain)
     let sides = [
-      (
-        name: other == nil
-          ? "the isolated \(DomainType(level).noun)" : Words.spoken(isolation.domain),
-        status: isolation.inside
-      ),
+      (name: isolatedName, status: isolation.inside),
       (name: other.map(Words.spoken) ?? "the rest", status: isolation.outside),
     ]
-    let working = sides.filter { $0.status[.etcdQuorum] != .down }
-    guard let side = working.first else {
-      return ("neither side has quorum", services.map { _ in .down })
+
+    let candidates = sides.filter { $0.status[.etcdQuorum] != .down }
+    guard let side = candidates.first else {
+      return IsolationEffect(
+        remark: "neither side has quorum", outcomes: services.map { _ in .down })
     }
-    guard working.count == 1, side.status[.etcdQuorum] == .works else {
-      return ("it is unknown which side keeps quorum", services.map { _ in .unknown })
+    guard candidates.count == 1, side.status[.etcdQuorum] == .works else {
+      return IsolationEffect(
+        remark: "it is unknown which side keeps quorum", outcomes: services.map { _ in .unknown })
     }
-    let outcomes = services.map {
-      service -> MatrixOutcome in
-      side.status[service] == .works ? .works : side.status[service] == .down ? .down : .unknown
+
+    let outcomes = services.map { service -> MatrixOutcome in
+      switch side.status[service] {
+      case .works: .works
+      case .down: .down
+      default: .unknown
+      }
     }
     let clients =
-      side.status[.apiWrite] == .works
-      ? "and only clients on that side can write"
-      : side.status[.apiWrite] == .down
-        ? "but clients cannot reach an API server there"
-        : "but it is unknown whether clients reach it"
-    return ("\(side.name) keeps quorum, \(clients)", outcomes)
+      switch side.status[.apiWrite] {
+      case .works: "and only clients on that side can write"
+      case .down: "but clients cannot reach an API server there"
+      default: "but it is unknown whether clients reach it"
+      }
+    return IsolationEffect(remark: "\(side.name) keeps quorum, \(clients)", outcomes: outcomes)
   }
 }
 
@@ -83,9 +98,10 @@ extension Dependency {
       return replica.machine ?? (domains.isEmpty ? nil : Words.listed(domains, "or"))
     }
     guard !places.isEmpty, !places.contains(nil) else { return "runs in an unknown location" }
-    let isRedundant =
-      replicas.count > 1
-      || replicas[0].machine == nil && replicas[0].domains.allSatisfy { $0.names.count > 1 }
+
+    let spansDomains =
+      replicas[0].machine == nil && replicas[0].domains.allSatisfy { $0.names.count > 1 }
+    let isRedundant = replicas.count > 1 || spansDomains
     let all = Words.listed(places.compactMap(\.self))
     return isRedundant ? "goes down only if \(all) fail together" : "goes down with \(all)"
   }

@@ -30,6 +30,12 @@ struct ScenarioTable {
     /// Whether the service stays down until an operator acts.
     var isStuck = false
 
+    /// Returns the emphasis of the answer. An outage stands out only for a single point of failure.
+    fileprivate func tone(in group: Group) -> ReviewGrid.Tone {
+      if outcome.needsHighlight { return group == .fatal ? .alarm : .bad }
+      return outcome == .works && !isDegraded ? .good : .doubtful
+    }
+
     var word: String {
       switch outcome {
       case .works: isDegraded ? "degraded" : "up"
@@ -69,66 +75,74 @@ struct ScenarioTable {
   private static let footnoteMarkers = ["¹", "²", "³", "⁴", "⁵", "⁶"]
 
   init(_ assessment: Assessment) {
-    let whole = FailureMatrix(assessment)
-    let matrix = whole.rows
-    let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
-      let rows = matrix.filter { Self.group(of: $0) == group }
+    let matrix = FailureMatrix(assessment)
+    let matrixRows = matrix.rows
+    let columns = matrix.columns
+    let rowsByGroup = Dictionary(grouping: matrixRows, by: Self.group)
+    columnHeadings = columns.map(\.heading)
+
+    // Footnotes are numbered in the order in which the cells refer to them.
+    let rowsInOrder = Group.allCases.flatMap { rowsByGroup[$0] ?? [] }
+    let usedFootnotes = rowsInOrder.flatMap { row in
+      columns.compactMap { Self.footnote($0, row, assessment) }
+    }.uniqued
+    let markers = Dictionary(uniqueKeysWithValues: zip(usedFootnotes, Self.footnoteMarkers))
+
+    groups = Group.allCases.compactMap { group -> (group: Group, rows: [Row])? in
+      var rows = rowsByGroup[group, default: []].map { row in
+        Self.row(for: row, in: matrix, markers: markers, assessment)
+      }
+      // The matrix has no rows for restarts or cut links.
+      if group == .multipleFailures, !rows.isEmpty {
+        rows += Self.restartRows(assessment, columns: columns)
+      } else if group == .cutLinks, !columns.isEmpty {
+        rows += Self.linkRows(assessment, services: columns.map(\.services[0]))
+      }
       return rows.isEmpty ? nil : (group, rows)
     }
-    let columns = whole.columns
-    let notices = sorted.flatMap(\.rows).flatMap { row in
-      columns.compactMap { Self.remark($0, row, assessment) }
-    }.uniqued
-    let footnoteMarkers = Dictionary(uniqueKeysWithValues: zip(notices, Self.footnoteMarkers))
-    columnHeadings = columns.map(\.heading)
-    func row(_ row: FailureMatrix.Row) -> Row {
-      Row(
-        title: whole.list.phrase(for: row.failure),
-        contents: Self.contents(row.failure, in: whole.list),
-        remark: Self.remark(row, in: whole.list),
-        answers: columns.map { column in
-          let remark = Self.remark(column, row, assessment)
-          return Answer(
-            outcome: row.outcome(in: column),
-            footnoteMarker: remark.flatMap { footnoteMarkers[$0] } ?? "",
-            isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
-        }, choices: assessment.choices(for: row.failure))
+
+    let numberedNotes = zip(Self.footnoteMarkers, usedFootnotes).map { marker, footnote in
+      "\(marker) \(Self.text(footnote, matrixRows, assessment))"
     }
-    let rows: [(group: Group, rows: [Row])] = sorted.map {
-      (
-        $0.group,
-        $0.rows.map(row)
-          + ($0.group == .multipleFailures ? Self.restartRows(assessment, columns: columns) : [])
-      )
+    let hasOutage = matrixRows.contains { $0.controllers.needsHighlight }
+    footnotes = numberedNotes + (hasOutage ? [Self.outageNote(assessment)] : [])
+  }
+
+  /// Puts a row of the matrix into words.
+  private static func row(
+    for row: FailureMatrix.Row, in matrix: FailureMatrix, markers: [Footnote: String],
+    _ assessment: Assessment
+  ) -> Row {
+    let title = matrix.list.phrase(for: row.failure)
+    let contents = contents(row.failure, in: matrix.list)
+    let remark = remark(row, in: matrix.list)
+    let answers = matrix.columns.map { column in
+      let footnote = Self.footnote(column, row, assessment)
+      return Answer(
+        outcome: row.outcome(in: column), footnoteMarker: footnote.flatMap { markers[$0] } ?? "",
+        isDegraded: footnote == .misrouted, isStuck: isStuck(row, assessment))
     }
-    let links =
-      columns.isEmpty ? [] : Self.linkRows(assessment, services: columns.map(\.services[0]))
-    let position = rows.firstIndex { $0.group == .dependencies } ?? rows.count
-    groups = rows[..<position] + (links.isEmpty ? [] : [(.cutLinks, links)]) + rows[position...]
-    let hasOutage = matrix.contains { $0.controllers.needsHighlight }
-    footnotes =
-      zip(Self.footnoteMarkers, notices).map { "\($0) \(Self.text($1, matrix, assessment))" }
-      + (hasOutage ? [Self.outageNote(assessment)] : [])
+    return Row(
+      title: title, contents: contents, remark: remark, answers: answers,
+      choices: assessment.choices(for: row.failure))
   }
 
   var grid: ReviewGrid {
     let rows = groups.flatMap { group, rows in
-      [ReviewGrid.Row(cells: [.init(group.title)], isHeading: true)]
-        + rows.map { row in
-          let detail = [row.contents, row.remark].filter { !$0.isEmpty }.joined(separator: "; ")
-          let answers = row.answers.map { answer -> ReviewGrid.Cell in
-            let loss: ReviewGrid.Tone = group == .fatal ? .alarm : .bad
-            let isUp = answer.outcome == .works && !answer.isDegraded
-            return .init(
-              answer.word + answer.footnoteMarker,
-              answer.outcome.needsHighlight ? loss : isUp ? .good : .doubtful)
-          }
-          return ReviewGrid.Row(
-            cells: [.init(row.title, detail: detail, group == .fatal ? .alarm : .plain)] + answers,
-            mark: group == .fatal ? "x" : row.isUncertain ? "?" : nil)
-        }
+      let heading = ReviewGrid.Row(cells: [.init(group.title)], isHeading: true)
+      return [heading] + rows.map { Self.gridRow(for: $0, in: group) }
     }
     return ReviewGrid(kind: .matrix, headings: ["Failure"] + columnHeadings, rows: rows)
+  }
+
+  private static func gridRow(for row: Row, in group: Group) -> ReviewGrid.Row {
+    let detail = [row.contents, row.remark].filter { !$0.isEmpty }.joined(separator: "; ")
+    let title = ReviewGrid.Cell(row.title, detail: detail, group == .fatal ? .alarm : .plain)
+    let answers = row.answers.map { answer in
+      ReviewGrid.Cell(answer.word + answer.footnoteMarker, answer.tone(in: group))
+    }
+    let mark: String? = if group == .fatal { "x" } else if row.isUncertain { "?" } else { nil }
+    return ReviewGrid.Row(cells: [title] + answers, mark: mark)
   }
 
   private static func group(of row: FailureMatrix.Row) -> Group {
@@ -154,6 +168,7 @@ struct ScenarioTable {
     }
   }
 
+  /// Returns whether each failure in the row stops a dependency that an operator has to recover.
   private static func isStuck(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
     guard case .each(let elements) = row.failure else { return false }
     return elements.allSatisfy {
@@ -163,14 +178,16 @@ struct ScenarioTable {
 
   // MARK: Footnotes
 
-  private static func remark(
+  /// Returns the footnote for a cell, if it needs one.
+  private static func footnote(
     _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
   ) -> Footnote? {
     guard misrouting(column, row, assessment).isEmpty else { return .misrouted }
     return switch row.outcome(in: column) {
     case .works:
       switch column {
-      case .writes: row.movesVIP ? .address : leavesConnectionsOpen(row, assessment) ? .hang : nil
+      case .writes where row.movesVIP: .address
+      case .writes: leavesConnectionsOpen(row, assessment) ? .hang : nil
       case .controllers, .scheduling, .reconciliation: row.movesLeader ? .leader : nil
       case .heartbeats, .quorum: nil
       }
@@ -181,6 +198,7 @@ struct ScenarioTable {
     }
   }
 
+  /// Returns the load balancers' routes to failed API servers, for a cell whose service is still up.
   private static func misrouting(
     _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
   ) -> [Misrouting] {
@@ -199,9 +217,9 @@ struct ScenarioTable {
   }
 
   private static func text(
-    _ remark: Footnote, _ rows: [FailureMatrix.Row], _ assessment: Assessment
+    _ footnote: Footnote, _ rows: [FailureMatrix.Row], _ assessment: Assessment
   ) -> String {
-    switch remark {
+    switch footnote {
     case .misrouted:
       ConnectionNotes.misrouting(
         rows.flatMap {

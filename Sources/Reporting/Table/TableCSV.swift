@@ -33,12 +33,15 @@ package enum TableCSV {
   private static func cells(
     _ cluster: String, _ service: Service, _ status: String, _ row: ToleranceRow
   ) -> [String] {
-    let figures = row.figures
-    return [
-      cluster, service.rawValue, status, row.failureClass.name, String(row.total),
-      figures.map { String($0.guaranteed) } ?? "", figures.map { String($0.bestCase) } ?? "",
-      figures?.weakestCut?.map(\.label).joined(separator: " ") ?? "", figures?.cuts ?? "",
-      row.figures == nil ? "" : row.isUpperBound ? "true" : "false",
+    let subject = [cluster, service.rawValue, status, row.failureClass.name, String(row.total)]
+    guard let figures = row.figures else {
+      return subject + Array(repeating: "", count: header.count - subject.count)
+    }
+
+    let weakestCut = figures.weakestCut?.map(\.label).joined(separator: " ") ?? ""
+    return subject + [
+      String(figures.guaranteed), String(figures.bestCase), weakestCut, figures.cuts,
+      String(row.isUpperBound),
     ]
   }
 

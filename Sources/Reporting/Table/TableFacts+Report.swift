@@ -11,45 +11,55 @@ extension TableFacts {
     return (layout ?? .first, clusters ?? [])
   }
 
+  /// Builds the same lines from a cluster in a JSON report as `init(_:)` does from an assessment.
   private init(report cluster: DataNode) {
     var lines = ["cluster \(Self.plain(Self.text(cluster["name"]) ?? ""))"]
     func etcd(_ key: String) -> String { Self.text(cluster["etcd"]?[key]) ?? "unknown" }
     let counts = ["members", "voters", "quorum"].map { "\($0) \(etcd($0))" }
     lines.append("etcd \(etcd("topology")) \(counts.joined(separator: " "))")
-    for service in cluster["services"].map({ Array($0.items) }) ?? [] {
-      var parts = ["\(service["name"]?.text ?? "") \(service["status"]?.text ?? "")"]
-      parts += service["tolerance"].map { $0.items.compactMap(Self.row) } ?? []
-      parts += Self.texts(service["singlePointsOfFailure"]).map { "stopped by \(Self.plain($0))" }
-      if let share = Self.number(service["availability"]?["unavailability"]) {
-        parts.append("unavailability \(share)")
-      }
-      lines.append(parts.joined(separator: ", "))
-    }
+    lines += Self.items(cluster["services"]).map(Self.serviceLine)
+
     for timing in Timing.allCases {
-      let found = cluster["timings"]?[timing.rawValue]
-      guard let from = Self.number(found?["earliestSeconds"]),
-        let to = Self.number(found?["latestSeconds"])
+      let range = cluster["timings"]?[timing.rawValue]
+      guard let from = Self.number(range?["earliestSeconds"]),
+        let to = Self.number(range?["latestSeconds"])
       else { continue }
       lines.append("\(timing.rawValue) \(from) to \(to)")
     }
-    for gap in cluster["unknown"].map({ Array($0.items) }) ?? [] {
+
+    for gap in Self.items(cluster["unknown"]) {
       let words = ["about", "fact"].map { gap[$0]?.text ?? "" }.joined(separator: " ")
       lines.append("unknown \(Self.plain(words))")
     }
-    for result in cluster["requirements"].map({ Array($0.items) }) ?? [] {
+
+    for result in Self.items(cluster["requirements"]) {
       lines.append(
         Self.line(requirement: result["id"]?.text ?? "", status: result["status"]?.text ?? ""))
     }
     self.init(lines: lines)
   }
 
-  private static func row(_ row: DataNode) -> String? {
+  /// Returns a line such as `control-plane works, machine 1 of 3, stopped by zone:a`.
+  private static func serviceLine(_ service: DataNode) -> String {
+    var parts = ["\(service["name"]?.text ?? "") \(service["status"]?.text ?? "")"]
+    parts += items(service["tolerance"]).compactMap(toleranceFact)
+    parts += texts(service["singlePointsOfFailure"]).map { "stopped by \(plain($0))" }
+    if let share = number(service["availability"]?["unavailability"]) {
+      parts.append("unavailability \(share)")
+    }
+    return parts.joined(separator: ", ")
+  }
+
+  /// Returns a fact such as `machine 1 of 3`, or `nil` if that component type cannot cause an outage.
+  private static func toleranceFact(_ row: DataNode) -> String? {
     let name = plain(row["class"]?.text ?? "")
     guard let guaranteed = text(row["guaranteed"]) else { return "\(name) unknown" }
     let isBound = row["upperBound"]?.bool() == true
     guard !texts(row["weakestCut"]).isEmpty || isBound else { return nil }
     return "\(name) \(isBound ? "at most " : "")\(guaranteed) of \(row["total"]?.text ?? "")"
   }
+
+  private static func items(_ node: DataNode?) -> [DataNode] { node.map { Array($0.items) } ?? [] }
 
   private static func texts(_ node: DataNode?) -> [String] { node?.items.map(\.text) ?? [] }
 

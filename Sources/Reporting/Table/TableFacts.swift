@@ -25,37 +25,9 @@ package struct TableFacts {
   init(lines: [String]) { self.lines = lines }
 
   package init(_ assessment: Assessment) {
-    let cluster = assessment.cluster
-    let etcd = EtcdFacts(cluster)
-    var lines = [Self.title(assessment)]
-    let counts = [("members", etcd.members), ("voters", etcd.voters), ("quorum", etcd.quorum)]
-    lines.append(
-      "etcd \(etcd.topology) "
-        + counts.map { "\($0) \($1.map { String($0) } ?? "unknown")" }.joined(separator: " "))
-    for service in Service.allCases {
-      var parts = ["\(service.rawValue) \(assessment.status(of: service).name)"]
-      parts += assessment.tolerance(of: service).compactMap(Self.text)
-      parts += (assessment.singlePointsOfFailure(of: service) ?? []).map {
-        "stopped by \(Self.plain($0.label))"
-      }
-      if assessment.status(of: service) == .works,
-        let unavailability = assessment.unavailability(of: service)
-      {
-        parts.append("unavailability \(unavailability)")
-      }
-      lines.append(parts.joined(separator: ", "))
-    }
-    for timing in Timing.allCases {
-      let found = assessment.timing(timing)
-      guard let from = found.earliestSeconds, let to = found.latestSeconds else { continue }
-      lines.append("\(timing.rawValue) \(from) to \(to)")
-    }
-    let moves = assessment.timelineEvents.filter { $0.kind == .vipMoves }
-    if let seconds = moves.last?.time.latestSeconds,
-      seconds != assessment.timing(.vipFailover).latestSeconds
-    {
-      lines.append("\(Self.crashFailover)\(seconds)")
-    }
+    var lines = [Self.title(assessment), Self.etcdLine(of: assessment.cluster)]
+    lines += Service.allCases.map { Self.line(for: $0, in: assessment) }
+    lines += Self.timingLines(of: assessment)
     lines += assessment.unknowns.map { "unknown \(Self.plain("\($0.about) \($0.fact)"))" }
     lines += RequirementResult.all(of: assessment).map {
       Self.line(requirement: $0.id, status: $0.status.rawValue)
@@ -64,6 +36,50 @@ package struct TableFacts {
     placement = Self.placement(in: assessment)
   }
 
+  /// Returns a line such as `etcd stacked members 3 voters 3 quorum 2`.
+  private static func etcdLine(of cluster: Cluster) -> String {
+    func text(_ count: Int?) -> String { count.map { String($0) } ?? "unknown" }
+    let etcd = EtcdFacts(cluster)
+    return "etcd \(etcd.topology) members \(text(etcd.members)) "
+      + "voters \(text(etcd.voters)) quorum \(text(etcd.quorum))"
+  }
+
+  /// Returns a line such as `control-plane works, machine 1 of 3, stopped by zone:a`.
+  private static func line(for service: Service, in assessment: Assessment) -> String {
+    var parts = ["\(service.rawValue) \(assessment.status(of: service).name)"]
+    parts += assessment.tolerance(of: service).compactMap(text)
+
+    let singlePoints = assessment.singlePointsOfFailure(of: service) ?? []
+    parts += singlePoints.map { "stopped by \(plain($0.label))" }
+
+    if assessment.status(of: service) == .works,
+      let unavailability = assessment.unavailability(of: service)
+    {
+      parts.append("unavailability \(unavailability)")
+    }
+    return parts.joined(separator: ", ")
+  }
+
+  /// Returns a line for each known failover time, such as `etcdElection 1.0 to 2.0`.
+  private static func timingLines(of assessment: Assessment) -> [String] {
+    var lines: [String] = []
+    for timing in Timing.allCases {
+      let range = assessment.timing(timing)
+      guard let from = range.earliestSeconds, let to = range.latestSeconds else { continue }
+      lines.append("\(timing.rawValue) \(from) to \(to)")
+    }
+
+    // The VIP may take longer to move after a crash than after a power loss.
+    let slowestMove = assessment.timelineEvents.last { $0.kind == .vipMoves }
+    if let seconds = slowestMove?.time.latestSeconds,
+      seconds != assessment.timing(.vipFailover).latestSeconds
+    {
+      lines.append("\(crashFailover)\(seconds)")
+    }
+    return lines
+  }
+
+  /// Returns lines such as `shows machine cp1 in zone a`, each with the name to look for in a table.
   private static func placement(in assessment: Assessment) -> [(name: String, line: String)] {
     let cluster = assessment.cluster
     func entry(_ kind: String, _ name: String, in domains: [FailureDomain] = []) -> (
@@ -109,8 +125,11 @@ package struct TableFacts {
 
   /// Returns the facts that a table in the given layout can state.
   func lines(in layout: TableLayout, isJSON: Bool) -> [String] {
-    lines.filter { layout.showsRequirements || !$0.hasPrefix(Self.requirement) }
-      .filter { layout.showsCrashFailover && !isJSON || !$0.hasPrefix(Self.crashFailover) }
+    lines.filter { line in
+      if line.hasPrefix(Self.requirement) { return layout.showsRequirements }
+      if line.hasPrefix(Self.crashFailover) { return layout.showsCrashFailover && !isJSON }
+      return true
+    }
   }
 
   /// Returns the fact for a row, or `nil` if that component type cannot cause an outage.
@@ -139,14 +158,14 @@ package struct TableFacts {
   /// Returns a table between its layout marker and the comment with its checksum and facts.
   func wrapping(_ table: String) -> String {
     let checksum = Figures.sum(of: table, layout: .current)
-    let words = Set(table.filter { $0 != "\\" }.split { !$0.isLetter && !$0.isNumber })
-    let shown = placement.filter { entry in
-      entry.name.split { !$0.isLetter && !$0.isNumber }.allSatisfy(words.contains)
-    }
-    return
-      ([TableLayout.current.marker, table, "\(Self.opening) \(checksum)"] + lines
-      + shown.map(\.line) + [Self.closing])
-      .joined(separator: "\n")
+
+    // Record only the names that the table prints. Compare words, to ignore markup and escapes.
+    func words(in text: String) -> [Substring] { text.split { !$0.isLetter && !$0.isNumber } }
+    let tableWords = Set(words(in: table.filter { $0 != "\\" }))
+    let shown = placement.filter { words(in: $0.name).allSatisfy(tableWords.contains) }
+
+    let comment = ["\(Self.opening) \(checksum)"] + lines + shown.map(\.line) + [Self.closing]
+    return ([TableLayout.current.marker, table] + comment).joined(separator: "\n")
   }
 }
 
@@ -161,24 +180,18 @@ enum Figures {
   /// Returns the words that contain a digit, and the outcome words in table rows and in the totals
   /// of layouts up to 9.
   static func figures(of text: String, words: Set<String>) -> [String] {
-    var found: [String] = []
-    for line in text.split(whereSeparator: \.isNewline) {
+    text.split(whereSeparator: \.isNewline).flatMap { line -> [String] in
       let isRow =
         line.hasPrefix("|") || line.hasPrefix("<t")
         || line.hasSubstring("Whole machines: ")
-      var word = ""
-      func end() {
-        if word.utf8.contains(where: \.isDigit) || isRow && words.contains(word) {
-          found.append(word)
-        }
-        word = ""
+      let lineWords = line.unicodeScalars.split { !isAlphanumeric($0) }.map { String($0) }
+      return lineWords.filter { word in
+        word.utf8.contains(where: \.isDigit) || (isRow && words.contains(word))
       }
-      for scalar in line.unicodeScalars {
-        let isPart = scalar.properties.isAlphabetic || ("0"..."9") ~= scalar
-        if isPart { word.unicodeScalars.append(scalar) } else { end() }
-      }
-      end()
     }
-    return found
+  }
+
+  private static func isAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
+    scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
   }
 }

@@ -118,24 +118,25 @@ package enum TableJSON {
     }
   }
 
-  private static var simultaneousFailures: JSONForm<([Requirements.Failures], Assessment.Survival)>
-  {
+  private typealias Combination = (failures: [Requirements.Failures], survival: Assessment.Survival)
+
+  private static var simultaneousFailures: JSONForm<Combination> {
     .object("A combination of failures.") {
       $0.key("failures", .map(of: .count, keys: "class"), "The number of failures of each type.") {
-        $0.0.map { ($0.className, $0.count) }
+        $0.failures.map { ($0.className, $0.count) }
       }
       $0.key("survives", .boolean, "Whether the service survives every such combination.") {
-        switch $0.1 {
+        switch $0.survival {
         case .survives: true
         case .fails: false
         case .unknown: nil
         }
       }
       $0.key("witness", .elements, "A combination that causes an outage.") {
-        if case .fails(let witness) = $0.1 { witness } else { nil }
+        if case .fails(let witness) = $0.survival { witness } else { nil }
       }
       $0.optional("reason", .text, "The reason the result is unknown.") {
-        if case .unknown(let reason) = $0.1 { reason } else { nil }
+        if case .unknown(let reason) = $0.survival { reason } else { nil }
       }
     }
   }

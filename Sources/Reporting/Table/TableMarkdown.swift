@@ -95,8 +95,13 @@ extension String {
   func withCodeSpans(plain: (String) -> String, code: (String) -> String) -> String {
     let parts = unicodeScalars.split(separator: "`", omittingEmptySubsequences: false)
       .map { String($0) }
-    guard !parts.count.isMultiple(of: 2), !hasSubstring("``") else { return plain(self) }
-    return parts.enumerated().map { $0.isMultiple(of: 2) ? plain($1) : code($1) }.joined()
+    let areBackticksPaired = !parts.count.isMultiple(of: 2)
+    guard areBackticksPaired, !hasSubstring("``") else { return plain(self) }
+
+    // The parts alternate between plain text and code.
+    return parts.enumerated().map { index, part in
+      index.isMultiple(of: 2) ? plain(part) : code(part)
+    }.joined()
   }
 
   /// The text with a period, and a capital first letter unless it starts with a component's name.

@@ -26,6 +26,7 @@ package enum TableOpenPSA {
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
+  /// Returns the definitions of all gates, starting with the root, which is the model's last gate.
   private static func gates(
     of model: ServiceFaultTree, root: String, _ names: [String]
   ) -> [String] {
@@ -35,44 +36,58 @@ package enum TableOpenPSA {
         "    </define-gate>",
       ]
     }
-    var doubles: [String] = []
-    let defined = model.gates.indices.reversed().flatMap { index -> [String] in
+
+    var definitions: [String] = []
+    var wrappers: [String] = []
+    for (index, gate) in model.gates.enumerated().reversed() {
       let name = index == model.gates.count - 1 ? root : "gate-\(index + 1)"
-      return definition(name, model.gates[index], names, &doubles)
+      let arguments = arguments(gate.parts, ofGate: name, eventNames: names, wrappers: &wrappers)
+      definitions += definition(name, arguments: arguments, threshold: gate.need)
     }
-    return defined + doubles
+    return definitions + wrappers
   }
 
-  private static func definition(
-    _ name: String, _ gate: (need: Int, parts: [ServiceFaultTree.Part]),
-    _ names: [String], _ doubles: inout [String]
+  /// Returns the XML element for each input of a gate. The format requires distinct arguments, so a
+  /// repeated one is wrapped in its own gate, whose definition is appended to `wrappers`.
+  private static func arguments(
+    _ parts: [ServiceFaultTree.Part], ofGate name: String, eventNames: [String],
+    wrappers: inout [String]
   ) -> [String] {
     var seen: Set<String> = []
-    let parts = gate.parts.map { part -> String in
+    var arguments: [String] = []
+    for part in parts {
       let element =
         switch part {
-        case .event(let id): "<basic-event name=\"\(names[id])\"/>"
+        case .event(let id): "<basic-event name=\"\(eventNames[id])\"/>"
         case .gate(let index): "<gate name=\"gate-\(index + 1)\"/>"
         }
-      guard !seen.insert(element).inserted else { return element }
-      // The format requires distinct arguments, so a repeated one is wrapped in its own gate.
-      let copy = "\(name)-part-\(seen.count)-\(doubles.count + 1)"
-      doubles += ["    <define-gate name=\"\(copy)\">", "      \(element)", "    </define-gate>"]
-      return "<gate name=\"\(copy)\"/>"
+
+      if seen.insert(element).inserted {
+        arguments.append(element)
+      } else {
+        let wrapper = "\(name)-part-\(seen.count)-\(wrappers.count + 1)"
+        wrappers += definition(wrapper, arguments: [element], threshold: 1)
+        arguments.append("<gate name=\"\(wrapper)\"/>")
+      }
     }
-    let inner: [String]
-    if parts.count == 1 {
-      inner = ["      \(parts[0])"]
+    return arguments
+  }
+
+  /// Returns the lines of a gate that fails if at least `threshold` of its arguments fail.
+  private static func definition(_ name: String, arguments: [String], threshold: Int) -> [String] {
+    let formula: [String]
+    if arguments.count == 1 {
+      formula = ["      \(arguments[0])"]
     } else {
       let (open, close) =
-        switch gate.need {
+        switch threshold {
         case 1: ("<or>", "</or>")
-        case parts.count: ("<and>", "</and>")
-        default: ("<atleast min=\"\(gate.need)\">", "</atleast>")
+        case arguments.count: ("<and>", "</and>")
+        default: ("<atleast min=\"\(threshold)\">", "</atleast>")
         }
-      inner = ["      \(open)"] + parts.map { "        \($0)" } + ["      \(close)"]
+      formula = ["      \(open)"] + arguments.map { "        \($0)" } + ["      \(close)"]
     }
-    return ["    <define-gate name=\"\(name)\">"] + inner + ["    </define-gate>"]
+    return ["    <define-gate name=\"\(name)\">"] + formula + ["    </define-gate>"]
   }
 
   /// Returns an identifier for each event, unique regardless of case.

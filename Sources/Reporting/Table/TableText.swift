@@ -46,18 +46,22 @@ package enum TableText {
     text.add(grid.headings.map { $0.uppercased() }, .strong)
     for row in grid.rows {
       let cells = row.cells.map { cell in
-        TextGrid.Cell(
-          cell.plainText, row.isHeading ? .faint : cell.tone == .alarm ? .error : nil)
+        if row.isHeading { return TextGrid.Cell(cell.plainText, .faint) }
+        return TextGrid.Cell(cell.plainText, cell.tone == .alarm ? .error : nil)
       }
-      text.add(cells + grid.headings.dropFirst(cells.count).map { _ in .init("") }, mark: row.mark)
+      let padding = grid.headings.dropFirst(cells.count).map { _ in TextGrid.Cell("") }
+      text.add(cells + padding, mark: row.mark)
     }
     if text.fits { return text.lines }
+
+    // The columns are too wide, so each row becomes a title and a labeled line per cell.
     return grid.rows.flatMap { row in
       let cells = row.cells.map(\.plainText)
-      return terminal.paragraph(cells[0], first: "\(row.mark ?? " ") ", rest: "  ")
-        + zip(grid.headings, cells).dropFirst().flatMap {
-          terminal.paragraph("\($0): \($1)", first: "    ", rest: "      ")
-        }
+      var lines = terminal.paragraph(cells[0], first: "\(row.mark ?? " ") ", rest: "  ")
+      for (heading, cell) in zip(grid.headings, cells).dropFirst() {
+        lines += terminal.paragraph("\(heading): \(cell)", first: "    ", rest: "      ")
+      }
+      return lines
     }
   }
 }
