@@ -5,11 +5,9 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-/// Computes the fixed files in memory: it corrects the settings, plans each cluster's machines once, writes
-/// that plan, and then derives the settings that depend on the machines.
+/// Computes the fixed files in memory, in the four steps of `run()`.
 ///
-/// Each batch of edits is read back, and must change only what it says. Errors are checked in the end
-/// state, because one fix may uncover a fault that the next one resolves.
+/// Edits are applied in batches. `HarmIsolator` tries each batch first, and rejects its harmful edits.
 package struct Fixer {
   /// The edits that a run makes.
   package enum Action: Sendable {
@@ -19,30 +17,30 @@ package struct Fixer {
     case improve(surviving: [Requirements.Survive], unsafe: Bool)
     /// Adds a suppression comment above each finding's line. `selected` limits that to some rules or categories.
     case accept(reason: String, selected: Set<String> = [])
+
+    /// Searches for each cluster's best topology. Only `improve` has any plans.
+    func topologyPlans(in state: FixState) -> [TopologyPlan] {
+      guard case .improve(let goals, _) = self else { return [] }
+      return TopologyPlan.all(in: state, surviving: goals)
+    }
   }
 
   /// The most rounds of fixes in a row. Any others are reported instead.
   package static let maxRounds = 10
   /// The most batches to try in a row, including those from which nothing is kept.
   private static let maxBatches = 5 * maxRounds
-  /// The maximum number of fixes to try one by one after a batch did harm.
-  private static let maxTrials = 64
 
   private let way: Action
   /// Returns the reason why a file must not be changed, or `nil` if it may be.
   private let refusal: (String) -> String?
   private let original: FixState
-  private var state: FixState
+  private(set) var state: FixState
+  private(set) var isolator: HarmIsolator
   private let fixes: RuleFixes
-  /// The errors that an earlier attempt left in its end state. An edit that causes one is canceled.
-  private let lastingErrors: Set<FixConflict.NewError>
-  /// The errors that the edits so far have caused, whether or not a later edit resolved them.
-  private var newErrors: Set<FixConflict.NewError> = []
   /// The answers of `improve` for the current state; `nil` until they are needed.
   private var plans: [TopologyPlan]?
   private var topologyEdits: [TopologyEdit] = []
   private var log = EditLog()
-  private var rejected: [Proposal.Identity: String] = [:]
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
   package static func fix(
@@ -60,7 +58,8 @@ package struct Fixer {
   ) -> FixResult {
     let state = FixState(list, options: options, reading: reading)
     func way(unsafe: Bool) -> Action {
-      goals.map { .improve(surviving: $0, unsafe: unsafe) } ?? .fix(unsafe: unsafe)
+      guard let goals else { return .fix(unsafe: unsafe) }
+      return .improve(surviving: goals, unsafe: unsafe)
     }
 
     let safeFixes = RuleFixes(way(unsafe: false), original: state)
@@ -76,40 +75,73 @@ package struct Fixer {
     -> FixResult
   {
     let scope = WriteScope(original.list)
-    var lastingErrors: Set<FixConflict.NewError> = []
-    // Each attempt rules out at least one more error, so the loop ends.
-    while true {
-      var fixer = Fixer(original, way, avoiding: lastingErrors) {
-        refusal($0) ?? scope.refusal(of: $0)
+    let finished = HarmIsolator.retryingUntilHarmless(way) { isolator in
+      var fixer = Fixer(original, way: way, isolator: isolator) { path in
+        refusal(path) ?? scope.refusal(of: path)
       }
       fixer.run()
-
-      let left = fixer.newErrors.intersection(FixConflict.NewError.all(in: fixer.state.report))
-      if left.isSubset(of: lastingErrors) { return fixer.result() }
-      lastingErrors.formUnion(left)
+      return fixer
     }
+    return finished.result()
   }
 
   private init(
-    _ state: FixState, _ way: Action, avoiding errors: Set<FixConflict.NewError>,
-    refusal: @escaping (String) -> String?
+    _ state: FixState, way: Action, isolator: HarmIsolator, refusal: @escaping (String) -> String?
   ) {
     self.way = way
     self.refusal = refusal
     self.state = state
+    self.isolator = isolator
     original = state
-    lastingErrors = errors
     fixes = RuleFixes(way, original: state)
   }
 
+  // MARK: The four steps
+
   private mutating func run() {
+    // Only `improve` changes the machines, so other actions can fix all settings in the last step.
     if case .improve = way {
-      applyFixes { !$0.listsMembersInSpec }
-      writeTopology()
-      writeRemainingStages()
+      correctSettings()
+      let plans = searchForPlans()
+      write(plans)
     }
+    fixRemainingSettings()
+  }
+
+  /// Step 1: applies the rules' fixes. A spec's `--etcd-servers` waits until the members are final.
+  private mutating func correctSettings() {
+    applyFixes { finding in !finding.listsMembersInSpec }
+  }
+
+  /// Step 2: plans each cluster's machines. The plans are stored so that `result()` need not repeat
+  /// the search if no file changes.
+  private mutating func searchForPlans() -> [TopologyPlan] {
+    let plans = way.topologyPlans(in: state)
+    self.plans = plans
+    return plans
+  }
+
+  /// Step 3: writes as much of each plan as its file can express.
+  private mutating func write(_ plans: [TopologyPlan]) {
+    var written = writeBatch(of: plans)
+
+    // If only the first stage of a plan was written, a later one may have become possible. Writing it
+    // now leaves nothing for a second run.
+    for _ in 0..<Self.maxRounds {
+      let isPartial = written.contains { $0.test == .progress }
+      guard isPartial else { return }
+
+      let remainingPlans = searchForPlans()
+      written = writeBatch(of: remainingPlans)
+    }
+  }
+
+  /// Step 4: applies every fix that is left, including those that depend on the machines.
+  private mutating func fixRemainingSettings() {
     applyFixes { _ in true }
   }
+
+  // MARK: Batches
 
   /// Applies the fixes of some findings, and of those that they uncover, until none is left.
   private mutating func applyFixes(of isIncluded: (Finding) -> Bool) {
@@ -119,175 +151,72 @@ package struct Fixer {
       let batch = chooseBatch(from: proposals)
       if batch.isEmpty { return }
 
-      guard let trial = harmlessTrial(of: batch) else { continue }
+      // After a failed trial, the next batch omits the proposals that were rejected.
+      guard let trial = isolator.harmlessTrial(of: batch, in: state) else { continue }
       keep(trial)
       rounds += 1
     }
   }
 
-  /// Writes the plans of all clusters in one batch. If a cluster's edits fail, its next way is tried.
-  private mutating func writeTopology() {
-    let plans = topologyPlans(in: state)
-    self.plans = plans
-
-    var best: Trial?
+  /// Writes the plans of all clusters in one batch, and returns the edits. If a cluster's proposal is
+  /// rejected, the batch is tried again with the next proposal of its plan.
+  private mutating func writeBatch(of plans: [TopologyPlan]) -> [TopologyEdit] {
+    var best: HarmIsolator.Trial?
     for _ in 0..<Self.maxBatches {
-      let proposals = plans.compactMap { $0.firstProposal { rejected[$0.identity] == nil } }
+      let proposals = plans.compactMap { plan in plan.firstProposal { !isolator.hasRejected($0) } }
       let batch = chooseBatch(from: proposals)
-      if batch.count <= best?.batch.count ?? 0 { break }
+      let coversMoreClusters = batch.count > (best?.batch.count ?? 0)
+      guard coversMoreClusters else { break }
 
-      best = harmlessTrial(of: batch) ?? best
-      if best?.batch.count == batch.count { break }
+      guard let trial = isolator.harmlessTrial(of: batch, in: state) else { continue }
+      best = trial
+      let isWholeBatch = trial.batch.count == batch.count
+      if isWholeBatch { break }
     }
-    if let best { keep(best) }
-  }
 
-  /// If only the first stage of a plan was written, a later one may have become possible. Writing it now
-  /// leaves nothing for a second run.
-  private mutating func writeRemainingStages() {
-    var seenCount = 0
-    for _ in 0..<Self.maxRounds {
-      let latest = topologyEdits[seenCount...]
-      guard latest.contains(where: { $0.test == .progress }) else { return }
-
-      seenCount = topologyEdits.count
-      writeTopology()
-    }
-  }
-
-  private mutating func keep(_ trial: Trial) {
-    topologyEdits += trial.batch.compactMap(\.topology)
-    log.record(trial.batch, edits: trial.edits, in: state) { [fixes, state] finding, fix in
-      fixes.entry(for: finding, fix, in: state)
-    }
-    newErrors.formUnion(trial.newErrors)
-
-    // A proposal that conflicted with this batch may succeed on the changed file.
-    let changed = Set(trial.batch.map(\.identity.path))
-    rejected = rejected.filter { $0.key.isTopology || !changed.contains($0.key.path) }
-    state = trial.state
-    plans = nil
-  }
-
-  // MARK: Choosing
-
-  private func topologyPlans(in state: FixState) -> [TopologyPlan] {
-    guard case .improve(let goals, _) = way else { return [] }
-    return TopologyPlan.all(in: state, surviving: goals)
+    guard let best else { return [] }
+    keep(best)
+    return best.batch.compactMap(\.topology)
   }
 
   /// Returns the proposals that may be applied and do not overlap. An earlier one wins an overlap or a
   /// conflict.
   private func chooseBatch(from proposals: [Proposal]) -> [Proposal] {
+    var batch: [Proposal] = []
     var edits = EditSet()
-    return proposals.filter {
-      rejected[$0.identity] == nil && reasonToRefuse($0.edits) == nil
-        && edits.add($0.edits, path: state.path)
+    for proposal in proposals {
+      guard !isolator.hasRejected(proposal), reasonToRefuse(proposal.edits) == nil else { continue }
+
+      let fitsBatch = edits.add(proposal.edits, path: state.path)
+      if fitsBatch { batch.append(proposal) }
     }
+    return batch
   }
 
+  /// Returns the reason why one of the edited files must not be changed, or `nil` if all may be.
   private func reasonToRefuse(_ edits: [TextEdit]) -> String? {
-    edits.map(\.span.file).uniqued.firstResult {
-      refusal(state.path($0)) ?? state.reasonsNotToEdit[$0]
+    edits.map(\.span.file).uniqued.firstResult { file in
+      refusal(state.path(file)) ?? state.reasonsNotToEdit[file]
     }
   }
 
-  // MARK: Trying
-
-  /// A batch, and the state that it leads to.
-  private struct Trial {
-    let batch: [Proposal]
-    let edits: EditSet
-    let state: FixState
-    let conflicts: [FixConflict]
-    let newErrors: [FixConflict.NewError]
-  }
-
-  /// Returns the trial of a batch without its harmful proposals, which are rejected. The result is `nil`
-  /// if nothing is left, or if the batch has to be chosen again.
-  private mutating func harmlessTrial(of batch: [Proposal]) -> Trial? {
-    let trial = attempt(batch)
-    if trial.conflicts.isEmpty { return trial }
-
-    let blamed = trial.conflicts.filter { $0.culprit != nil }
-    guard blamed.isEmpty else {
-      for conflict in blamed.reversed() { conflict.culprit.map { rejected[$0] = conflict.reason } }
-      return nil
+  /// Records a trial's edits, and continues from its state.
+  private mutating func keep(_ trial: HarmIsolator.Trial) {
+    topologyEdits += trial.batch.compactMap(\.topology)
+    log.record(trial.batch, edits: trial.edits, in: state) { [fixes, state] finding, fix in
+      fixes.entry(for: finding, fix, in: state)
     }
+    isolator.didKeep(trial)
 
-    let kept = harmlessProposals(batch, trial.conflicts)
-    guard !kept.isEmpty else { return nil }
-
-    let second = attempt(kept)
-    if second.conflicts.isEmpty { return second }
-    for proposal in kept { rejected[proposal.identity] = "conflicts with other fixes" }
-    return nil
-  }
-
-  /// Applies a batch to the current contents, and compares the result with them.
-  private func attempt(_ batch: [Proposal]) -> Trial {
-    var edits = EditSet()
-    for proposal in batch { _ = edits.add(proposal.edits, path: state.path) }
-    let after = state.applying(edits)
-    let sideEffects = SideEffects(before: state, after: after, edits: edits).conflicts(in: batch) {
-      topologyPlans(in: $0).compactMap { $0.firstProposal { _ in true } }
-    }
-    var conflicts =
-      sideEffects + FixConflict.all(before: state, after: after, edits: edits, batch: batch)
-    if case .accept = way {
-      conflicts += SideEffects.changedData(before: state, after: after, edits: edits)
-      conflicts += FixConflict.changedClusters(before: state, after: after)
-    }
-
-    return Trial(
-      batch: batch, edits: edits, state: after,
-      conflicts: conflicts.filter { $0.newError.map(lastingErrors.contains) ?? true },
-      newErrors: conflicts.compactMap(\.newError))
-  }
-
-  /// Returns the harmless proposals of a batch that did harm. Proposals for unaffected file groups
-  /// are kept. The others are tried one at a time, with all groups advancing together.
-  private mutating func harmlessProposals(
-    _ batch: [Proposal], _ conflicts: [FixConflict]
-  ) -> [Proposal] {
-    let groups = FileGroups(state.reading)
-    var suspects: [String: [Proposal]] = [:]
-    var kept: [Proposal] = []
-    let harmed = Set(conflicts.map { groups.group(of: $0.path) })
-    for proposal in batch {
-      let group = groups.group(of: proposal.identity.path)
-      if harmed.contains(group) {
-        suspects[group, default: []].append(proposal)
-      } else {
-        kept.append(proposal)
-      }
-    }
-    for turn in 0..<Self.maxTrials {
-      let next = suspects.compactMapValues { $0.indices.contains(turn) ? $0[turn] : nil }
-      guard !next.isEmpty else { return kept }
-      var reasons: [String: String] = [:]
-      for conflict in attempt(kept + next.values).conflicts.reversed() {
-        reasons[groups.group(of: conflict.path)] = conflict.reason
-      }
-      for (group, proposal) in next {
-        if let reason = reasons[group] {
-          rejected[proposal.identity] = reason
-        } else {
-          kept.append(proposal)
-        }
-      }
-    }
-    for proposal in suspects.values.flatMap({ $0.dropFirst(Self.maxTrials) }) {
-      rejected[proposal.identity] = "conflicts with other fixes"
-    }
-    return kept
+    state = trial.state
+    plans = nil
   }
 
   // MARK: Reporting
 
   private func result() -> FixResult {
     // A cluster has a plan at this point only if some of its changes could not be written.
-    let plans = plans ?? topologyPlans(in: state)
+    let plans = plans ?? way.topologyPlans(in: state)
 
     var result = FixResult(reading: state.reading, report: state.report)
     result.originalClusters = original.reading.describedClusters
@@ -298,19 +227,24 @@ package struct Fixer {
     result.edits = log.edits(in: state)
     result.unwritten = plans.compactMap { $0.unwritten(obstacle: obstacle) }
     result.answers = plans.map(\.entry)
-    result.changes = state.texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }.compactMap {
-      let before = original.files[$0.key]?.bytes ?? []
-      return before == $0.value ? nil : .init(path: $0.key, before: before, after: $0.value)
-    }
+    result.changes = changedFiles()
     return result
+  }
+
+  /// Returns the files that differ from the originals, sorted by path.
+  private func changedFiles() -> [FixResult.Change] {
+    let editedFiles = state.texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }
+    return editedFiles.compactMap { path, after in
+      let before = original.files[path]?.bytes ?? []
+      return before == after ? nil : FixResult.Change(path: path, before: before, after: after)
+    }
   }
 
   /// Returns the reason why a proposal that remains was not applied.
   private func obstacle(to proposal: Proposal) -> FixResult.Obstacle {
     if let reason = reasonToRefuse(proposal.edits) { return .refused(reason) }
-    if let reason = rejected[proposal.identity] { return .canceled(reason) }
-    return .canceled(
-      proposal.topology == nil
-        ? "stopped after \(Self.maxRounds) rounds of fixes" : TopologyPlan.unsupportedNotation)
+    if let reason = isolator.rejectionReason(for: proposal) { return .canceled(reason) }
+    if proposal.topology != nil { return .canceled(TopologyPlan.unsupportedNotation) }
+    return .canceled("stopped after \(Self.maxRounds) rounds of fixes")
   }
 }

@@ -47,23 +47,27 @@ struct TopologyPlan {
     cluster.stated.unreadKeys.first { $0.concern?.isAboutMachines == true }?.name.value
   }
 
-  /// Returns the first way to write the changes that is available: all of them, the other way out of an
-  /// even member count, or else as many parts as the file can express.
+  /// The preferred way to write the changes, whether or not a trial has rejected it.
+  var bestProposal: Proposal? { firstProposal { _ in true } }
+
+  /// Returns the first available way to write the changes. In order of preference, it writes the best
+  /// option, the second best if etcd needs an odd member count, or as many parts as the file can express.
   func firstProposal(where isAvailable: (Proposal) -> Bool) -> Proposal? {
     guard case .change(let improvement, let best, _) = entry.answer, !targets.isEmpty,
       doubtfulKey == nil, !best.parts.isEmpty
     else { return nil }
 
-    func first(_ option: Improvement.Option?, of improvement: Improvement, isWhole: Bool)
+    func proposal(for option: Improvement.Option?, of improvement: Improvement, isWhole: Bool)
       -> Proposal?
     {
       guard let option else { return nil }
       let edits = writers(improvement, option).flatMap { $0.candidates(isWhole: isWhole) }
       return edits.map { Proposal($0, in: $0.change.path) }.first(where: isAvailable)
     }
-    if let whole = first(best, of: improvement, isWhole: true) { return whole }
+
+    if let whole = proposal(for: best, of: improvement, isWhole: true) { return whole }
     if cluster.needsOddMemberCount(cluster.etcd),
-      let other = first(improvement.next, of: improvement, isWhole: true)
+      let other = proposal(for: improvement.next, of: improvement, isWhole: true)
     {
       return other
     }
@@ -71,16 +75,17 @@ struct TopologyPlan {
     // A later stage builds on the machines of the first.
     guard let (stage, option) = improvement.stages(of: best).first else { return nil }
     return Self.subsets(of: option.parts).firstResult { changes in
-      first(stage.option(limitedTo: changes), of: stage, isWhole: false)
+      proposal(for: stage.option(limitedTo: changes), of: stage, isWhole: false)
     }
   }
 
   /// Returns the changes of all parts, then of all but one, of all but two, and of each alone.
   private static func subsets(of parts: [[TopologyChange]]) -> [[TopologyChange]] {
-    let omitted: [[Int]] =
-      [[]] + parts.indices.map { [$0] }
-      + parts.indices.flatMap { second in (0..<second).map { [$0, second] } }
-    let larger = omitted.map { omitted in
+    let singles = parts.indices.map { [$0] }
+    let pairs = parts.indices.flatMap { second in (0..<second).map { first in [first, second] } }
+    let omissions: [[Int]] = [[]] + singles + pairs
+
+    let larger = omissions.map { omitted in
       parts.indices.filter { !omitted.contains($0) }.flatMap { parts[$0] }
     }
     return (larger + parts).filter { !$0.isEmpty }.uniqued
@@ -101,7 +106,7 @@ struct TopologyPlan {
 
     return FixResult.Unwritten(
       change: writer.change,
-      obstacle: firstProposal { _ in true }.map(obstacle) ?? .canceled(reasonForNoEdit(by: writer)),
+      obstacle: bestProposal.map(obstacle) ?? .canceled(reasonForNoEdit(by: writer)),
       lines: writer.linesToPaste.uniqued)
   }
 
