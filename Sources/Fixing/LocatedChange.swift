@@ -32,83 +32,135 @@ extension TopologyEdit {
       + initialClusterEdits.map { LocatedChange("update --initial-cluster", at: $0.span) }
   }
 
+  /// Returns the changes of one stage: its parts, the changes that they imply, and then any guess.
   private func locatedChanges(of stage: Improvement, _ option: Improvement.Option)
     -> [LocatedChange]
   {
-    let cluster = improvement.original
     let wording = ImprovementWording(stage, option)
-    func nearest(to span: Span?, _ text: String) -> LocatedChange {
-      let distance = { (edit: TextEdit) in abs(Int(edit.span.start) - Int(span?.start ?? 0)) }
-      let found = edits.min { distance($0) < distance($1) } ?? edits[0]
-      return span.map(found.span.overlaps) == true
-        ? LocatedChange(text, at: span ?? found.span) : LocatedChange(text, by: found)
+    var located = option.parts.flatMap { changes(inPart: $0, of: option, wording: wording) }
+    located += impliedChanges(of: option, wording: wording)
+
+    if let machines = wording.guessedMachines {
+      let firstMachine = wording.guessedPlacements.compactMap(\.machine?.span).min()
+      var guess = locate("add a guessed \(wording.level) for \(machines)", near: firstMachine)
+      guess.isGuess = true
+      located.append(guess)
     }
-    var result: [LocatedChange] = []
-    for part in option.parts {
-      var rest = part.filter { $0 != .listMembers && !wording.guessedPlacements.contains($0) }
-      for case .add(let machine, let target) in part
-      where self.change.newNames.contains(machine.name) {
-        // A spec names a node again in the later entry of its member or load balancer.
-        let items = edits.filter { $0.writesItem(machine.name, of: cluster) }
-        let isSpecNode =
-          cluster.spec(stating: edits[0].span) != nil && machine.kind == .controlPlaneNode
-        guard let item = isSpecNode ? items.min(by: { $0.span < $1.span }) : items.last else {
-          continue
-        }
-        result.append(
-          LocatedChange(
-            "add the \(machine.kind.noun) \(machine.name)", by: item, word: machine.name))
-        rest.removeAll { $0 == .add(machine, to: target) }
+    return located
+  }
+
+  /// The cluster before the edits.
+  private var cluster: Cluster { improvement.original }
+
+  /// Locates one group of related changes. A named machine or a new endpoint gets its own line, and
+  /// the remaining changes are described together.
+  private func changes(
+    inPart part: [TopologyChange], of option: Improvement.Option, wording: ImprovementWording
+  ) -> [LocatedChange] {
+    var located: [LocatedChange] = []
+    var remaining = part.filter { $0 != .listMembers && !wording.guessedPlacements.contains($0) }
+
+    for change in part {
+      guard case .add(let machine, _) = change, let addition = addition(of: machine) else {
+        continue
       }
-      for change in part {
-        guard case .remove(let machine, _) = change, wording.hasStatedName(change) else { continue }
-        result.append(nearest(to: machine.span, "remove the \(machine.kind.noun) \(machine.name)"))
-        for balancer in cluster.balancers(hostedOn: machine.name)
-        where cluster.listsBalancerOfEachNode {
-          result.append(nearest(to: balancer.span, "remove the load balancer \(balancer.name)"))
-        }
-        rest.removeAll { $0 == change }
-      }
-      if rest.contains(.shareEndpoint),
-        let vip = option.cluster.sharedEndpoint?.address.host,
-        let item = edits.last(where: { $0.replacement.hasSubstring(vip) })
-      {
-        result += wording.ownClauses(of: [.shareEndpoint]).map {
-          LocatedChange($0, by: item, word: vip)
-        }
-        if item.replacement.hasSubstring(LoadBalancer.Kind.kubeVIP.rawValue) {
-          result.append(
-            LocatedChange("run kube-vip on each control-plane node", by: item, word: vip))
-        }
-        rest.removeAll { $0 == .shareEndpoint }
-      }
-      let place = rest.firstResult(\.machine).flatMap {
-        $0.span ?? cluster.lastMachine(of: $0.kind)
-      }
-      result += wording.ownClauses(of: rest).map { nearest(to: place, $0) }
+      located.append(addition)
+      remaining.removeAll { $0 == change }
     }
-    for list in cluster.apiServers.compactMap(\.servers.span).uniqued
-    where wording.changesLists && edits.contains(where: { $0.span.touches(list) }) {
-      result.append(LocatedChange(wording.listingClause, at: list))
+
+    for change in part {
+      guard case .remove(let machine, _) = change, wording.hasStatedName(change) else { continue }
+      located += removals(of: machine)
+      remaining.removeAll { $0 == change }
     }
+
+    if remaining.contains(.shareEndpoint),
+      let changes = endpointChanges(of: option, wording: wording)
+    {
+      located += changes
+      remaining.removeAll { $0 == .shareEndpoint }
+    }
+
+    let firstMachine = remaining.firstResult(\.machine)
+    let span = firstMachine.flatMap { $0.span ?? cluster.lastMachine(of: $0.kind) }
+    return located + wording.ownClauses(of: remaining).map { locate($0, near: span) }
+  }
+
+  /// Locates a new machine at its entry. Returns `nil` if the edits do not write its name.
+  private func addition(of machine: TopologyChange.Machine) -> LocatedChange? {
+    guard change.newNames.contains(machine.name) else { return nil }
+
+    // A spec names a node again in the later entry of its member or load balancer.
+    let items = edits.filter { $0.writesItem(machine.name, of: cluster) }
+    let isSpecNode =
+      cluster.spec(stating: edits[0].span) != nil && machine.kind == .controlPlaneNode
+    let item = isSpecNode ? items.min(by: { $0.span < $1.span }) : items.last
+    guard let item else { return nil }
+
+    return LocatedChange(
+      "add the \(machine.kind.noun) \(machine.name)", by: item, word: machine.name)
+  }
+
+  /// Locates the removal of a machine, and of the load balancers that the file lists for it.
+  private func removals(of machine: TopologyChange.Machine) -> [LocatedChange] {
+    var located = [locate("remove the \(machine.kind.noun) \(machine.name)", near: machine.span)]
+    for balancer in cluster.balancers(hostedOn: machine.name) where cluster.listsBalancerOfEachNode
+    {
+      located.append(locate("remove the load balancer \(balancer.name)", near: balancer.span))
+    }
+    return located
+  }
+
+  /// Locates a shared endpoint at its address. Returns `nil` if the edits do not write that address.
+  private func endpointChanges(of option: Improvement.Option, wording: ImprovementWording)
+    -> [LocatedChange]?
+  {
+    guard let vip = option.cluster.sharedEndpoint?.address.host,
+      let edit = edits.last(where: { $0.replacement.hasSubstring(vip) })
+    else { return nil }
+
+    var clauses = wording.ownClauses(of: [.shareEndpoint])
+    if edit.replacement.hasSubstring(LoadBalancer.Kind.kubeVIP.rawValue) {
+      clauses.append("run kube-vip on each control-plane node")
+    }
+    return clauses.map { LocatedChange($0, by: edit, word: vip) }
+  }
+
+  /// Locates the changes that follow from those to the machines: to `--etcd-servers`, the etcd members,
+  /// the load balancers and their backends.
+  private func impliedChanges(of option: Improvement.Option, wording: ImprovementWording)
+    -> [LocatedChange]
+  {
+    var located: [LocatedChange] = []
+    for list in cluster.apiServers.compactMap(\.servers.span).uniqued {
+      let isEdited = wording.changesLists && edits.contains { $0.span.touches(list) }
+      if isEdited { located.append(LocatedChange(wording.listingClause, at: list)) }
+    }
+
     if let clause = wording.memberClause(impliedBy: option.changes) {
-      result.append(nearest(to: cluster.lastMachine(of: .etcdMember), clause))
+      located.append(locate(clause, near: cluster.lastMachine(of: .etcdMember)))
     }
     if let clause = wording.balancerClause(impliedBy: option.changes) {
-      result.append(nearest(to: cluster.lastMachine(of: .balancer), clause))
+      located.append(locate(clause, near: cluster.lastMachine(of: .balancer)))
     }
+
     let lastBackends = cluster.balancers.compactMap(\.listedBackends.last?.text.span)
     if let clause = wording.backendsClause(impliedBy: option.changes),
-      let edited = lastBackends.first(where: { $0.file == edits[0].span.file })
+      let inEditedFile = lastBackends.first(where: { $0.file == edits[0].span.file })
     {
-      result.append(nearest(to: edited, clause))
+      located.append(locate(clause, near: inEditedFile))
     }
-    if let machines = wording.guessedMachines {
-      let first = wording.guessedPlacements.compactMap(\.machine?.span).min()
-      result.append(nearest(to: first, "add a guessed \(wording.level) for \(machines)"))
-      result[result.count - 1].isGuess = true
-    }
-    return result
+    return located
+  }
+
+  /// Locates an imperative at the edit that starts nearest to `span`, or at `span` itself if that edit
+  /// overlaps it. Without a span, the first edit in the file is used.
+  private func locate(_ text: String, near span: Span?) -> LocatedChange {
+    func distance(to edit: TextEdit) -> Int { abs(Int(edit.span.start) - Int(span?.start ?? 0)) }
+    let nearest = edits.min { distance(to: $0) < distance(to: $1) } ?? edits[0]
+
+    if let span, nearest.span.overlaps(span) { return LocatedChange(text, at: span) }
+    return LocatedChange(text, by: nearest)
   }
 }
 

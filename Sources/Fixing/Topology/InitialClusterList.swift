@@ -19,39 +19,54 @@ struct InitialClusterList {
   /// Returns the lists in a part of a file, outside of comments.
   static func all(in bytes: ArraySlice<UInt8>, of file: SourceFile) -> [InitialClusterList] {
     var lists: [InitialClusterList] = []
-    for sign in bytes.rangesOfSubstring("=http").map(\.lowerBound) {
-      let name = bytes[..<sign].reversed().prefix(while: MadeUpValue.isWordPart)
-      let text = bytes[(sign + 1)...].prefix {
-        !$0.isWhitespace && !$0.isQuote && !",}\\".utf8.contains($0)
-      }
-      // A bracket closes a flow list, unless the host is an IPv6 address.
-      let urlText = text.dropLast(text.last == UInt8(ascii: "]") ? 1 : 0)
-      guard let url = EndpointURL.parse(String(decoding: urlText, as: UTF8.self)), !name.isEmpty
-      else { continue }
-      let start = sign - name.count
-      let entry = Entry(name: file.text(start..<sign), url: url, range: start..<urlText.endIndex)
+    for equalsSign in bytes.rangesOfSubstring("=http").map(\.lowerBound) {
+      guard let entry = entry(around: equalsSign, in: bytes, of: file) else { continue }
+
       if let last = lists.last, last.isContinued(by: entry) {
         lists[lists.count - 1].entries.append(entry)
-      } else if followsKey(bytes[..<start]) {
+      } else if endsWithKey(bytes[..<entry.range.lowerBound]) {
         lists.append(InitialClusterList(entries: [entry], file: file))
       }
     }
     return lists
   }
 
-  private static func followsKey(_ before: ArraySlice<UInt8>) -> Bool {
-    let line = before.reversed().prefix { $0 != UInt8(ascii: "\n") }
-    let letters = String(decoding: before.suffix(120).filter(\.isLetter), as: UTF8.self).inLowercase
-    return !line.contains(UInt8(ascii: "#"))
-      && ["initialcluster", "initialclustervalue"].contains(where: letters.hasSuffix)
+  /// Parses an entry such as `m1=https://10.0.0.1:2380`, given the offset of its equals sign.
+  private static func entry(
+    around equalsSign: Int, in bytes: ArraySlice<UInt8>, of file: SourceFile
+  ) -> Entry? {
+    let name = bytes[..<equalsSign].reversed().prefix(while: MadeUpValue.isWordPart)
+    let text = bytes[(equalsSign + 1)...].prefix {
+      !$0.isWhitespace && !$0.isQuote && !",}\\".utf8.contains($0)
+    }
+    // A final bracket closes a flow list. An earlier one belongs to an IPv6 address.
+    let urlText = text.dropLast(text.last == UInt8(ascii: "]") ? 1 : 0)
+    guard let url = EndpointURL.parse(String(decoding: urlText, as: UTF8.self)), !name.isEmpty
+    else { return nil }
+
+    let start = equalsSign - name.count
+    return Entry(name: file.text(start..<equalsSign), url: url, range: start..<urlText.endIndex)
   }
 
+  /// Returns whether text ends with the list's key, outside a comment. Only letters are compared, to match
+  /// `--initial-cluster=`, `ETCD_INITIAL_CLUSTER="` and `{name: initial-cluster, value: ` alike.
+  private static func endsWithKey(_ text: ArraySlice<UInt8>) -> Bool {
+    let lastLine = text.reversed().prefix { $0 != UInt8(ascii: "\n") }
+    if lastLine.contains(UInt8(ascii: "#")) { return false }
+
+    let letters = String(decoding: text.suffix(120).filter(\.isLetter), as: UTF8.self).inLowercase
+    return ["initialcluster", "initialclustervalue"].contains(where: letters.hasSuffix)
+  }
+
+  /// Returns whether an entry is the list's next one, after a comma or the dash of a YAML item.
   private func isContinued(by entry: Entry) -> Bool {
     let gap = file.bytes[Int(span.end)..<entry.range.lowerBound]
-    let signs = gap.filter { !$0.isWhitespace && !$0.isQuote && $0 != UInt8(ascii: "\\") }
-    // In a list of arguments, the next item is another flag.
-    return (signs == Array(",".utf8) || signs == Array("-".utf8)) && !entry.name.hasPrefix("-")
-      && !entry.name.hasSuffix("-urls")
+    let separator = gap.filter { !$0.isWhitespace && !$0.isQuote && $0 != UInt8(ascii: "\\") }
+    guard separator == Array(",".utf8) || separator == Array("-".utf8) else { return false }
+
+    // In a list of arguments, the next item is another flag, such as `--listen-peer-urls=https://…`.
+    let isFlag = entry.name.hasPrefix("-") || entry.name.hasSuffix("-urls")
+    return !isFlag
   }
 
   /// Returns the edits that remove entries, each with the separator after it, or else before it.

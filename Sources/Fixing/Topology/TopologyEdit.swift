@@ -53,14 +53,16 @@ extension Cluster {
     stated.outages == nil ? documentsStatingMachines : []
   }
 
-  /// The role and failure domains of every machine, without names, which a count does not keep.
+  /// One line for each component, with its role and failure domains, for comparing two clusters. It has
+  /// no machine names, because a spec that only counts its machines does not keep them.
   var machineOutline: [String] {
     func line(_ role: String, _ domains: [FailureDomain], on node: Int?) -> String {
-      ([role]
-        + places(domains, on: node).map { ([$0.level] + $0.names).joined(separator: "\n") }.uniqued
-        .sorted())
-        .joined(separator: " ")
+      let domainKeys = places(domains, on: node).map { domain in
+        ([domain.level] + domain.names).joined(separator: "\n")
+      }
+      return ([role] + domainKeys.uniqued.sorted()).joined(separator: " ")
     }
+
     let lines =
       apiServers.map { line("server of \($0.servers.members.count)", [], on: $0.node) }
       + etcd.members.map { line($0.isLearner ? "learner" : "member", $0.domains, on: $0.node) }
@@ -76,19 +78,24 @@ extension Cluster {
         + balancers.filter { !$0.isUnnamed }.map(\.name))
   }
 
-  /// Returns each machine as the components on it and its failure domains. Only `names` are compared, because
-  /// the others are generated from a position.
+  /// Counts the machines by their components and failure domains, for comparing two clusters. Only
+  /// `names` are included, because other names are generated from a position.
   fileprivate func layout(naming names: Set<String>) -> [[String]: Int] {
-    var hosted: [Int: [String]] = [:]
-    var apart: [[String]] = []
+    var factsByNode: [Int: [String]] = [:]
+    var factsWithoutNode: [[String]] = []
     func add(_ role: String, _ name: String, on node: Int?, in domains: [FailureDomain] = []) {
-      let facts =
-        [names.contains(name) ? "\(role) \(name)" : role]
+      var facts = [names.contains(name) ? "\(role) \(name)" : role]
+      for domain in places(domains, on: node) {
         // In a format without comments, a made-up name has a prefix.
-        + places(domains, on: node).map {
-          "\($0.level) \($0.names.map { $0.trimmingPrefix(MadeUpValue.prefix) })"
-        }
-      if let node { hosted[node, default: []] += facts } else { apart.append(facts) }
+        let plainNames = domain.names.map { $0.trimmingPrefix(MadeUpValue.prefix) }
+        facts.append("\(domain.level) \(plainNames)")
+      }
+
+      if let node {
+        factsByNode[node, default: []] += facts
+      } else {
+        factsWithoutNode.append(facts)
+      }
     }
 
     for server in apiServers { add("API server", server.name, on: server.node) }
@@ -99,6 +106,8 @@ extension Cluster {
     for balancer in balancers where balancer.kind != .kubeVIP {
       add("load balancer", balancer.name, on: balancer.node, in: balancer.domains)
     }
-    return Dictionary((apart + hosted.values).map { ($0.uniqued.sorted(), 1) }, uniquingKeysWith: +)
+
+    let machines = (factsWithoutNode + factsByNode.values).map { $0.uniqued.sorted() }
+    return Dictionary(machines.map { ($0, 1) }, uniquingKeysWith: +)
   }
 }

@@ -6,7 +6,12 @@ internal import Syntax
 extension TopologyWriter {
   /// The user's tasks, as imperatives.
   var followUps: [String] {
-    [subnetTask, sharedEndpointTask, certificateTask, dnsTask].compactMap(\.self)
+    var tasks: [String] = []
+    if let subnetTask { tasks.append(subnetTask) }
+    if let sharedEndpointTask { tasks.append(sharedEndpointTask) }
+    if let certificateTask { tasks.append(certificateTask) }
+    if let dnsTask { tasks.append(dnsTask) }
+    return tasks
   }
 
   private var subnetTask: String? {
@@ -15,7 +20,8 @@ extension TopologyWriter {
     return "update the address of \(Words.listed(machines)), if the new location has another subnet"
   }
 
-  /// Clients of a single node use its own address, unless the input shows otherwise.
+  /// The task of routing clients to the new nodes when a single node becomes several. Clients of a
+  /// single node use its own address, unless the input shows otherwise.
   private var sharedEndpointTask: String? {
     let growsSingleNode = cluster.apiServers.count == 1 && option.cluster.apiServers.count > 1
     let hasSharedBalancer = cluster.balancers.contains { $0.kind != .nodeLocal }
@@ -43,26 +49,38 @@ extension TopologyWriter {
     return "add the new load balancer to the DNS records of \(endpoint.host)"
   }
 
-  /// The moved machines whose address is in a subnet that only their former failure domain has.
-  /// A user's address is never marked as a placeholder.
+  /// The moved machines whose address is in a subnet that only their former failure domain has. They
+  /// need a task, because an address that the user wrote is never marked as a placeholder.
   private var strandedMachines: [String] {
+    let hosts = hostsWithIPAddress
+    return netChanges.compactMap { change in
+      guard case .move(let machine, let formerDomain, _) = change,
+        let moved = hosts.first(where: { $0.name == machine.name })
+      else { return nil }
+
+      let inOtherDomains = hosts.filter { host in
+        let domains = domains(of: host.name, in: cluster)
+        return !domains.isEmpty && !domains.contains { $0.names == [formerDomain] }
+      }
+      if inOtherDomains.isEmpty { return nil }
+
+      let subnetSpansDomains = inOtherDomains.contains {
+        HostName.areInSameSubnet($0.address, moved.address)
+      }
+      return subnetSpansDomains ? nil : machine.name
+    }
+  }
+
+  /// The nodes, load balancers and etcd members whose address is known, and is not a DNS name.
+  private var hostsWithIPAddress: [(name: String, address: String)] {
     let hosts =
       cluster.nodes.map { ($0.name, $0.address) } + cluster.balancers.map { ($0.name, $0.address) }
       + cluster.etcd.members.map { ($0.name, $0.clientURLs.first) }
-    let addresses = hosts.compactMap { name, address in
-      address.flatMap { EndpointURL.parse($0.value) }.flatMap { $0.isNamed ? nil : (name, $0.host) }
-    }
-
-    return netChanges.compactMap { change in
-      guard case .move(let machine, let from, _) = change,
-        let own = addresses.first(where: { $0.0 == machine.name })?.1
-      else { return nil }
-      let elsewhere = addresses.filter { name, _ in
-        let domains = domains(of: name, in: cluster)
-        return !domains.isEmpty && !domains.contains { $0.names == [from] }
+    return hosts.compactMap { name, address in
+      guard let address, let url = EndpointURL.parse(address.value), !url.isNamed else {
+        return nil
       }
-      let isShared = elsewhere.contains { HostName.areInSameSubnet($1, own) }
-      return elsewhere.isEmpty || isShared ? nil : machine.name
+      return (name, url.host)
     }
   }
 }

@@ -12,47 +12,59 @@ extension TopologyWriter {
   /// Returns the edits to the lists that the other edits do not change.
   func initialClusterEdits(besides edits: [TextEdit]) -> [TextEdit] {
     let lists = InitialClusterList.all(in: ownBytes, of: file)
-    // A list may be the one that gives the members, and so be edited already.
-    let open = lists.filter { list in
-      !edits.contains { edit in
-        let text = SourceFile(id: file.id, path: file.path, text: edit.replacement)
-        let isNewItem =
-          edit.span.start <= list.span.end + 1 && list.span.end <= edit.span.start
-          && edit.replacement.hasSubstring("=http")
-          && InitialClusterList.all(in: text.bytes[...], of: text).isEmpty
-        return edit.span.overlaps(list.span) || isNewItem
-      }
+    // If the members were read from a list, the other edits have updated it already.
+    let uneditedLists = lists.filter { list in
+      !edits.contains { $0.span.overlaps(list.span) || appendsEntry($0, to: list) }
     }
-    return open.flatMap(memberEdits)
+    return uneditedLists.flatMap(memberEdits)
+  }
+
+  /// Returns whether an edit writes a `name=URL` directly after a list, without starting another list.
+  private func appendsEntry(_ edit: TextEdit, to list: InitialClusterList) -> Bool {
+    let followsList = list.span.end <= edit.span.start && edit.span.start <= list.span.end + 1
+    guard followsList, edit.replacement.hasSubstring("=http") else { return false }
+    return lists(writtenBy: edit).isEmpty
+  }
+
+  /// Returns the lists in an edit's new text, with offsets into that text.
+  private func lists(writtenBy edit: TextEdit) -> [InitialClusterList] {
+    let text = SourceFile(id: file.id, path: file.path, text: edit.replacement)
+    return InitialClusterList.all(in: text.bytes[...], of: text)
   }
 
   /// Returns the edit with the new members in each list that a new machine copies from a sibling.
   private func updatingCopiedLists(in edit: TextEdit) -> TextEdit {
-    guard edit.span.range.isEmpty else { return edit }
-    let text = SourceFile(id: file.id, path: file.path, text: edit.replacement)
-    var bytes = text.bytes
-    let inner = InitialClusterList.all(in: bytes[...], of: text).flatMap(memberEdits)
-    for own in (inner.withoutOverlap ?? []).reversed() {
-      bytes.replaceSubrange(own.span.range, with: own.replacement.utf8)
+    let isInsertion = edit.span.range.isEmpty
+    guard isInsertion else { return edit }
+
+    let updates = lists(writtenBy: edit).flatMap(memberEdits).withoutOverlap ?? []
+    var bytes = Array(edit.replacement.utf8)
+    // The last update goes first, so that the offsets of the others stay valid.
+    for update in updates.reversed() {
+      bytes.replaceSubrange(update.span.range, with: update.replacement.utf8)
     }
     return TextEdit(edit.span, String(decoding: bytes, as: UTF8.self))
   }
 
+  /// Returns the edits that delete the removed members from a list. The new members are added only if
+  /// the list had an entry for every member.
   private func memberEdits(of list: InitialClusterList) -> [TextEdit] {
     let before = cluster.etcd.members
     let after = option.cluster.etcd.members
     let removed = before.indices.filter { index in !after.contains { $0.name == before[index].name }
     }
     let added = after.filter { member in !before.contains { $0.name == member.name } }
+
     let isComplete = list.entries.count == before.count
-    // Members that are only counted are in the order of the list.
+    // If no entry matches a member, as when a spec only counts them, they are paired by position.
     let isPositional =
       isComplete && !list.entries.contains { entry in before.contains { isEntry(entry, of: $0) } }
-    let gone = removed.compactMap { index in
+    let removedEntries = removed.compactMap { index in
       isPositional ? index : list.entries.firstIndex { isEntry($0, of: before[index]) }
     }
-    return list.removal(of: gone)
-      + list.addition(of: isComplete ? entries(for: added, in: list) : [])
+
+    let newEntries = isComplete ? entries(for: added, in: list) : []
+    return list.removal(of: removedEntries) + list.addition(of: newEntries)
   }
 
   private func isEntry(_ entry: InitialClusterList.Entry, of member: Member) -> Bool {
@@ -62,18 +74,27 @@ extension TopologyWriter {
     return entry.name == member.name || entry.name == node?.name || hosts.contains(entry.url.host)
   }
 
+  /// Returns a `name=URL` for each new member, in the style of the list's last entry.
   private func entries(for members: [Member], in list: InitialClusterList) -> [String] {
     var names = list.entries.map(\.name)
-    let model = list.entries[names.count - 1]
-    let isNamedLikeNode = cluster.nodes.contains { $0.name == model.name }
-    return members.map { member in
+    let lastEntry = list.entries[names.count - 1]
+    let usesNodeNames = cluster.nodes.contains { $0.name == lastEntry.name }
+
+    var entries: [String] = []
+    for member in members {
       let machine = machineName(of: member)
-      let name = isNamedLikeNode ? machine : names.nextHostName ?? member.name
+      let name = usesNodeNames ? machine : (names.nextHostName ?? member.name)
       names.append(name)
-      let domain = machine.hasSubstring(".") ? "" : model.url.host.drop { $0 != "." }
-      let host = model.url.isNamed ? machine + domain : address(of: machine) ?? machine
-      let address = HostPort(host: host, port: model.url.port).text
-      return "\(name)=\(model.url.scheme ?? "https")://\(address)"
+      entries.append("\(name)=\(peerURL(of: machine, like: lastEntry.url))")
     }
+    return entries
+  }
+
+  /// Returns a URL with the scheme, port and DNS domain of `model`: for `m3` and
+  /// `https://m2.example.com:2380`, it is `https://m3.example.com:2380`. An IP address is made up.
+  private func peerURL(of machine: String, like model: EndpointURL) -> String {
+    let domain = machine.hasSubstring(".") ? "" : model.host.drop { $0 != "." }
+    let host = model.isNamed ? machine + domain : (address(of: machine) ?? machine)
+    return "\(model.scheme ?? "https")://\(HostPort(host: host, port: model.port).text)"
   }
 }

@@ -8,32 +8,37 @@ extension TopologyWriter {
   /// The edits that add, remove or move machines in an Ansible inventory.
   var inventoryEdits: [TextEdit]? {
     guard let inventory = InventoryEditing(file) else { return nil }
-    return netChanges.map { change -> [TextEdit]? in
-      switch change {
-      case .start: return []
-      case .add(let machine, let to):
-        guard let model = names(of: machine.kind).last else { return nil }
-        return pairs(newDomains(of: machine, target: to), like: model).flatMap {
-          inventory.add(
-            machine.name, like: model, roles: roles(of: model), address: address(of: machine.name),
-            domains: $0)
-        }
-      case .addStackedMembers(let names):
-        guard let model = cluster.etcd.members.last else { return nil }
-        return names.map { inventory.add($0, like: model.name, roles: [model.span]) }.allJoined
-      case .addControlPlane(let name):
-        guard let model = cluster.controlPlaneNodes.last else { return nil }
-        return inventory.add(name, like: model.name, roles: [model.span])
-      case .remove(let machine, _):
-        return inventory.remove(machine.name, roles: roles(of: machine.name))
-      case .move(let machine, _, let to), .place(let machine, let to):
-        guard let role = roles(of: machine.name).first else { return nil }
-        return pairs(newDomains(of: machine, target: to), like: machine.name).flatMap {
-          inventory.move(machine.name, role: role, domains: $0)
-        }
-      default: return nil
-      }
-    }.allJoined
+    return netChanges.map { edits(for: $0, in: inventory) }.allJoined
+  }
+
+  /// Returns the edits for one change, or `nil` if the inventory cannot express it. A new entry is
+  /// written like that of an existing machine, its model.
+  private func edits(for change: TopologyChange, in inventory: InventoryEditing) -> [TextEdit]? {
+    switch change {
+    case .start: return []
+    case .add(let machine, let target):
+      guard let model = names(of: machine.kind).last,
+        let domains = pairedWithModels(newDomains(of: machine, target: target), preferring: model)
+      else { return nil }
+      return inventory.add(
+        machine.name, like: model, roles: roles(of: model), address: address(of: machine.name),
+        domains: domains)
+    case .addStackedMembers(let names):
+      guard let model = cluster.etcd.members.last else { return nil }
+      return names.map { inventory.add($0, like: model.name, roles: [model.span]) }.allJoined
+    case .addControlPlane(let name):
+      guard let model = cluster.controlPlaneNodes.last else { return nil }
+      return inventory.add(name, like: model.name, roles: [model.span])
+    case .remove(let machine, _):
+      return inventory.remove(machine.name, roles: roles(of: machine.name))
+    case .move(let machine, _, let target), .place(let machine, let target):
+      guard let role = roles(of: machine.name).first,
+        let domains = pairedWithModels(
+          newDomains(of: machine, target: target), preferring: machine.name)
+      else { return nil }
+      return inventory.move(machine.name, role: role, domains: domains)
+    default: return nil
+    }
   }
 
   /// Returns the entries that make a host a control-plane node, an etcd member or a load balancer.
@@ -45,8 +50,9 @@ extension TopologyWriter {
       + balancers.map(\.span)
   }
 
-  /// Pairs each new failure domain with one that shows how to write it: a host's own, or else another's.
-  private func pairs(_ new: [MachineEdit.Domain], like host: String) -> [(
+  /// Pairs each new failure domain with an existing one of its type, which shows how to write it: that
+  /// of `host`, or else another node's. Returns `nil` if the inventory has none of that type.
+  private func pairedWithModels(_ new: [MachineEdit.Domain], preferring host: String) -> [(
     name: String, like: FailureDomain
   )]? {
     let known = domains(of: host, in: cluster) + cluster.nodes.flatMap(\.domains)

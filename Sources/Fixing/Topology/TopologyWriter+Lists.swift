@@ -9,7 +9,7 @@ extension TopologyWriter {
   /// Returns the URLs that an API server lists after the changes, or `nil` if one is unknown.
   func urls(of server: APIServer) -> [String]? {
     let written = writtenList(of: server)
-    // New members keep their names among names, unless another member needs an address.
+    // A list of DNS names gets the new members' names, unless an existing member needs a made-up address.
     let usesNames =
       membersWithoutAddress.isEmpty
       && written.endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isNamed != false }
@@ -47,56 +47,88 @@ extension TopologyWriter {
   /// The edits that make each --etcd-servers flag in the document follow the changed members, or `nil` if the
   /// input does not show which endpoint to add or remove.
   var endpointEdits: [TextEdit]? {
-    let after = option.cluster
-    let isRemovalGuessed = cluster.etcd.members.contains { member in
-      member.hasGuessedURL && !after.etcd.members.contains { $0.name == member.name }
-        && (member.isNameStated
-          || member.node.map { cluster.nodes[$0].isControlPlane && !cluster.nodes[$0].isUnnamed }
-            == true)
+    if cluster.etcd.members.contains(where: isRemovedWithGuessedURL) { return nil }
+
+    var edits: [TextEdit] = []
+    var seenFlagSets: Set<Int> = []
+    for server in option.cluster.apiServers {
+      guard let original = cluster.apiServers.first(where: { $0.name == server.name }),
+        case .flag(let flagSet) = server.servers.source
+      else { continue }
+
+      // Several API servers may share one flag, which must be edited only once.
+      let isFirstUse = seenFlagSets.insert(flagSet).inserted
+      guard isFirstUse, document.states(server.servers.span) else { continue }
+
+      guard let urls = urls(of: server) else { return nil }
+      if urls == original.servers.endpoints.map(\.text.value) { continue }
+
+      let flagEdits = FlagEditing.set(
+        "etcd-servers", to: urls.joined(separator: ","), in: cluster.flagSets[flagSet], file: file)
+      guard let flagEdits else { return nil }
+      edits += flagEdits
     }
-    if isRemovalGuessed { return nil }
-    var done: Set<Int> = []
-    return after.apiServers.map { server -> [TextEdit]? in
-      guard let old = cluster.apiServers.first(where: { $0.name == server.name }),
-        case .flag(let set) = server.servers.source, done.insert(set).inserted,
-        document.states(server.servers.span),
-        case let urls = urls(of: server), urls != old.servers.endpoints.map(\.text.value)
-      else { return [] }
-      guard let urls else { return nil }
-      return FlagEditing.set(
-        "etcd-servers", to: urls.joined(separator: ","),
-        in: cluster.flagSets[set],
-        file: file)
-    }.allJoined
+    return edits
+  }
+
+  /// Returns whether a member that the user named, directly or by its node, is removed while its URL is
+  /// only a guess. The edit could then delete another member's endpoint.
+  private func isRemovedWithGuessedURL(_ member: Member) -> Bool {
+    guard member.hasGuessedURL else { return false }
+    let stays = option.cluster.etcd.members.contains { $0.name == member.name }
+    if stays { return false }
+
+    if member.isNameStated { return true }
+    guard let node = member.node else { return false }
+    return cluster.nodes[node].isControlPlane && !cluster.nodes[node].isUnnamed
   }
 
   /// The edits that make the document's backend lists follow the API servers. Those in a proxy's own
   /// config are left to the rules, whose fixes know when such an edit is safe.
   var backendEdits: [TextEdit] {
-    let isCompleted = option.changes.contains(.completeBackends)
-    let new = addedMachines.filter { $0.kind == .controlPlaneNode }.map(\.name)
+    let newNodes = addedMachines.filter { $0.kind == .controlPlaneNode }.map(\.name)
     return cluster.balancers.flatMap { balancer -> [TextEdit] in
-      guard case .stated(let backends, let list) = balancer.backends, document.states(list) else {
-        return []
-      }
-      let listed = Set(backends.compactMap(\.apiServer))
-      let missing = cluster.apiServers.indices.filter { isCompleted && !listed.contains($0) }
-        .map { index in
-          let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
-          return node?.address?.value ?? cluster.apiServers[index].name
-        }.filter { !cluster.isLoop($0, behind: balancer) }
-      let usesAddresses = backends.contains { EndpointURL.parse($0.text.value)?.isNamed == false }
-      let hosts = (missing + new).map {
-        BalancerChange.NewBackend(name: $0, host: usesAddresses ? address(of: $0) ?? $0 : $0)
-      }
-      let removed = backends.indices.filter { index in
-        backends[index].apiServer.map { server in
-          !option.cluster.apiServers.contains { $0.name == cluster.apiServers[server].name }
-        } == true
-      }
-      return
-        ((hosts.isEmpty ? [] : [.addBackends(hosts)]) + removed.map(BalancerChange.removeBackend))
-        .flatMap { BalancerEditing.edits($0, of: balancer, file: file) ?? [] }
+      guard case .stated(_, let list) = balancer.backends, document.states(list) else { return [] }
+
+      let newHosts = missingBackends(of: balancer) + newNodes
+      let changes = backendAdditions(of: newHosts, to: balancer) + backendRemovals(from: balancer)
+      return changes.flatMap { BalancerEditing.edits($0, of: balancer, file: file) ?? [] }
+    }
+  }
+
+  /// Returns the hosts of the existing API servers that a load balancer omits, if the option adds them.
+  private func missingBackends(of balancer: LoadBalancer) -> [String] {
+    guard option.changes.contains(.completeBackends) else { return [] }
+
+    let listed = Set(balancer.listedBackends.compactMap(\.apiServer))
+    let hosts = cluster.apiServers.indices.filter { !listed.contains($0) }.map { index in
+      let server = cluster.apiServers[index]
+      let node = server.node.map { cluster.nodes[$0] }
+      return node?.address?.value ?? server.name
+    }
+    return hosts.filter { !cluster.isLoop($0, behind: balancer) }
+  }
+
+  /// Returns the change that adds hosts as backends, by IP address if an existing backend has one.
+  private func backendAdditions(of hosts: [String], to balancer: LoadBalancer) -> [BalancerChange] {
+    if hosts.isEmpty { return [] }
+
+    let usesAddresses = balancer.listedBackends.contains {
+      EndpointURL.parse($0.text.value)?.isNamed == false
+    }
+    let backends = hosts.map { host in
+      let madeUpAddress = usesAddresses ? address(of: host) : nil
+      return BalancerChange.NewBackend(name: host, host: madeUpAddress ?? host)
+    }
+    return [.addBackends(backends)]
+  }
+
+  /// Returns a change for each backend whose API server is removed.
+  private func backendRemovals(from balancer: LoadBalancer) -> [BalancerChange] {
+    balancer.listedBackends.enumerated().compactMap { index, backend in
+      guard let server = backend.apiServer else { return nil }
+      let stays = option.cluster.apiServers.contains { $0.name == cluster.apiServers[server].name }
+      return stays ? nil : .removeBackend(index)
     }
   }
 }

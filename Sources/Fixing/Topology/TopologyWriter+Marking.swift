@@ -12,8 +12,10 @@ extension TopologyWriter {
 
   /// Returns the placeholder for the address of a new machine, or of a member that a list gains.
   func address(of name: String) -> String? {
-    guard let index = (membersWithoutAddress + addedMachines.map(\.name)).firstIndex(of: name)
-    else { return nil }
+    let needingAddress = membersWithoutAddress + addedMachines.map(\.name)
+    guard let index = needingAddress.firstIndex(of: name) else { return nil }
+
+    // The nth machine gets the nth placeholder that the document does not use yet.
     return MadeUpValue.addresses(index + 1, besides: ownBytes).dropFirst(index).first
   }
 
@@ -22,56 +24,84 @@ extension TopologyWriter {
     membersWithoutAddress.compactMap(address).map(MadeUpValue.init(address:))
   }
 
-  /// Returns the edits with their made-up values marked, and the change that names those values.
+  /// Returns the edits with their made-up values marked, and the change that names those values. The
+  /// mark is a comment, or a prefix where comments are impossible, as in JSON.
   func marking(_ edits: [TextEdit]) -> (edits: [TextEdit], change: FixResult.TopologyChange) {
-    func isWritten(_ value: MadeUpValue) -> Bool { edits.contains(where: value.isWritten) }
     let marking = MadeUpMarking(file)
-    var change = change
-    change.followUps = followUps
+    var change = describeChange(madeBy: edits)
+    if marking.canComment(edits, on: change.madeUp) {
+      let values = change.madeUp + reusedPlaceholders
+      return (marking.commenting(edits, on: values, placed: firstPlacementOffsets), change)
+    }
+
+    // The VIP is recognized as a placeholder without a prefix.
+    let vips = change.madeUp.filter { $0 == .vip }
+    let names = change.madeUp.filter { $0 != .vip }
+    let prefixed = names.map { MadeUpValue(MadeUpValue.prefix + $0.text, replaceWith: $0.wanted) }
+    change.madeUp = vips + prefixed
+    change.newNames.removeAll(where: names.map(\.text).contains)
+    return (marking.prefixing(edits, names: names), change)
+  }
+
+  /// Returns the change with its follow-ups, and the made-up values and new names that the edits write.
+  private func describeChange(madeBy edits: [TextEdit]) -> FixResult.TopologyChange {
+    func isWritten(_ value: MadeUpValue) -> Bool { edits.contains(where: value.isWritten) }
     let hosts =
       madeUpMemberAddresses + addedMachines.flatMap { madeUpHosts(for: $0.name, in: edits) }
+
+    var change = change
+    change.followUps = followUps
     change.madeUp = (hosts + improvement.madeUpValues(of: option) + [.unknown]).filter(isWritten)
-    change.newNames = addedMachines.map(\.name).filter {
-      isWritten(MadeUpValue($0, replaceWith: ""))
+    change.newNames = addedMachines.map(\.name).filter { name in
+      isWritten(MadeUpValue(name, replaceWith: ""))
     }
-    guard marking.canComment(edits, on: change.madeUp) else {
-      // The VIP is a placeholder as it is.
-      let names = change.madeUp.filter { $0 != .vip }
-      change.madeUp =
-        change.madeUp.filter { $0 == .vip }
-        + names.map { MadeUpValue(MadeUpValue.prefix + $0.text, replaceWith: $0.wanted) }
-      change.newNames.removeAll(where: names.map(\.text).contains)
-      return (marking.prefixing(edits, names: names), change)
-    }
-    // A failure domain that an earlier run made up is still a placeholder.
+    return change
+  }
+
+  /// The target failure domains that an earlier run made up and marked with a comment. They are still
+  /// placeholders.
+  private var reusedPlaceholders: [MadeUpValue] {
     let targets = option.changes.compactMap(\.target?.name)
-    let earlier = cluster.stated.marks.compactMap(\.madeUpValue).filter {
-      targets.contains($0.text) && !$0.text.hasPrefix(MadeUpValue.prefix)
-    }
-    return (marking.commenting(edits, on: change.madeUp + earlier.uniqued, placed: placed), change)
+    let marked = cluster.stated.marks.compactMap(\.madeUpValue)
+    return marked.filter { targets.contains($0.text) && !$0.text.hasPrefix(MadeUpValue.prefix) }
+      .uniqued
   }
 
   /// Returns the values that identify a new machine: its address or DNS name, or else its name.
   private func madeUpHosts(for name: String, in edits: [TextEdit]) -> [MadeUpValue] {
-    let own = MadeUpValue(host: name)
-    let isNamed = edits.contains(where: own.isWritten)
-    let address = address(of: name).map {
-      isNamed ? MadeUpValue(address: $0, of: name) : MadeUpValue(address: $0)
+    let bareName = MadeUpValue(host: name)
+    guard let host = writtenAddress(of: name, in: edits) ?? writtenDNSName(of: name, in: edits)
+    else { return [bareName] }
+
+    // The name needs its own mark only if no edit writes it together with the host.
+    let areWrittenTogether = edits.contains { bareName.isWritten(by: $0) && host.isWritten(by: $0) }
+    return areWrittenTogether ? [host] : [host, bareName]
+  }
+
+  /// Returns the made-up address of a new machine, if the edits write it.
+  private func writtenAddress(of name: String, in edits: [TextEdit]) -> MadeUpValue? {
+    guard let address = address(of: name) else { return nil }
+
+    let isNameWritten = edits.contains(where: MadeUpValue(host: name).isWritten)
+    let value =
+      isNameWritten ? MadeUpValue(address: address, of: name) : MadeUpValue(address: address)
+    return edits.contains(where: value.isWritten) ? value : nil
+  }
+
+  /// Returns the DNS name that the edits write for a new machine, such as `m3.example.com` for `m3`.
+  private func writtenDNSName(of name: String, in edits: [TextEdit]) -> MadeUpValue? {
+    let words = edits.flatMap { edit in
+      edit.replacement.utf8.split { !MadeUpValue.isWordPart($0) }
     }
-    let words = edits.flatMap { $0.replacement.utf8.split { !MadeUpValue.isWordPart($0) } }
-    let qualified = words.map { String(decoding: $0, as: UTF8.self) }
-      .first { $0.hasPrefix(name + ".") }.map(MadeUpValue.init(host:))
-    guard
-      let host = [address, qualified].compactMap(\.self).first(where: {
-        edits.contains(where: $0.isWritten)
-      })
-    else { return [own] }
-    let isDefined = edits.contains { own.isWritten(by: $0) && host.isWritten(by: $0) }
-    return isDefined ? [host] : [host, own]
+    let texts = words.map { String(decoding: $0, as: UTF8.self) }
+    guard let dnsName = texts.first(where: { $0.hasPrefix(name + ".") }) else { return nil }
+
+    let value = MadeUpValue(host: dnsName)
+    return edits.contains(where: value.isWritten) ? value : nil
   }
 
   /// The offset of the first machine of each kind that gets its first failure domain.
-  private var placed: [MadeUpValue.Machines: Int] {
+  private var firstPlacementOffsets: [MadeUpValue.Machines: Int] {
     var offsets: [MadeUpValue.Machines: Int] = [:]
     for case .place(let machine, _) in option.changes {
       let kind = machine.kind.machines

@@ -10,47 +10,61 @@ extension TopologyWriter {
   var linesToPaste: [String] {
     var lines = netChanges.compactMap { change -> String? in
       if case .remove = change { return nil }
-      guard isAboutDocument(change) else { return nil }
-      return change.machine.map {
-        line(for: $0.name, in: newDomains(of: $0, target: change.target))
-      }
+      guard isAboutDocument(change), let machine = change.machine else { return nil }
+      return line(for: machine.name, in: newDomains(of: machine, target: change.target))
     }
     if let line = option.cluster.sharedEndpoint.flatMap(endpointLine) { lines.append(line) }
-    let old = cluster.apiServers.map { $0.servers.endpoints.map(\.text.value) }
-    let lists = option.cluster.apiServers.filter(\.servers.isStated).compactMap(urls)
-    lines += lists.uniqued.filter { !old.contains($0) }.map {
-      "--etcd-servers=" + $0.map(\.withoutCredentials).joined(separator: ",")
-    }
-    let addresses = addedMachines.compactMap { machine in
-      address(of: machine.name).map {
-        MadeUpValue(address: $0, of: machine.name)
-      }
-    }
-    let madeUp =
-      improvement.madeUpHosts(of: option) + madeUpMemberAddresses + addresses
-      + improvement.madeUpValues(of: option)
+    lines += etcdServersLines
+
+    let madeUp = allMadeUpValues
     return lines.map { line in
-      let own = madeUp.filter { !$0.ranges(in: ArraySlice(line.utf8)).isEmpty }
-      return line + MadeUpValue.comment(on: own)
+      let valuesInLine = madeUp.filter { !$0.ranges(in: ArraySlice(line.utf8)).isEmpty }
+      return line + MadeUpValue.comment(on: valuesInLine)
     }
   }
 
+  /// An `--etcd-servers` flag for each list that no API server has yet.
+  private var etcdServersLines: [String] {
+    let oldLists = cluster.apiServers.map { $0.servers.endpoints.map(\.text.value) }
+    let newLists = option.cluster.apiServers.filter(\.servers.isStated).compactMap(urls)
+    return newLists.uniqued.filter { !oldLists.contains($0) }.map { urls in
+      "--etcd-servers=" + urls.map(\.withoutCredentials).joined(separator: ",")
+    }
+  }
+
+  private var allMadeUpValues: [MadeUpValue] {
+    let newAddresses = addedMachines.compactMap { machine in
+      address(of: machine.name).map { MadeUpValue(address: $0, of: machine.name) }
+    }
+    return improvement.madeUpHosts(of: option) + madeUpMemberAddresses + newAddresses
+      + improvement.madeUpValues(of: option)
+  }
+
+  /// Returns a machine's entry in the document's notation:
+  ///
+  ///     m3: {zone: c}                      # YAML inventory
+  ///     m3 zone=c                          # INI inventory
+  ///     - {name: m3, zone: c}              # description
+  ///     - {name: m3, domains: {zone: c}}   # spec
   private func line(for name: String, in domains: [MachineEdit.Domain]) -> String {
     var fields = domains.map { "\($0.level): \(YAMLText.scalar($0.name))" }
     if !document.isSpec {
       let isYAML = [".yml", ".yaml"].contains(where: file.name.hasSuffix)
       if isYAML { return "\(YAMLText.scalar(name)): {\(fields.joined(separator: ", "))}" }
-      return ([name] + domains.map { "\($0.level)=\(ShellWord.quoted($0.name))" }).joined(
-        separator: " ")
+
+      let variables = domains.map { "\($0.level)=\(ShellWord.quoted($0.name))" }
+      return ([name] + variables).joined(separator: " ")
     }
 
     if !fields.isEmpty, !editor.isDescription(at: document.anchor) {
       fields = ["domains: {\(fields.joined(separator: ", "))}"]
     }
-    return "- {\((["name: \(YAMLText.scalar(name))"] + fields).joined(separator: ", "))}"
+    fields.insert("name: \(YAMLText.scalar(name))", at: 0)
+    return "- {\(fields.joined(separator: ", "))}"
   }
 
-  /// Returns `nil` for an inventory whose playbooks have their own variable for the endpoint.
+  /// Returns the line that sets the endpoint, or `nil` if another file sets it, or if the inventory's
+  /// playbooks have their own variable for it.
   private func endpointLine(_ endpoint: SharedEndpoint) -> String? {
     if cluster.managingTool == .kubespray {
       let port = endpoint.address.port ?? StandardPort.apiServer

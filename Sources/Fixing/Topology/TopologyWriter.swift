@@ -24,14 +24,24 @@ struct TopologyWriter {
   func candidates(isWhole: Bool) -> [TopologyEdit] {
     guard option.changes.allSatisfy(isAboutDocument) else { return [] }
 
-    let least: TopologyEdit.Test = isWhole ? .goals : .progress
+    let minimumTest: TopologyEdit.Test = isWhole ? .goals : .progress
     guard document.isSpec else {
-      return [edit(inventoryEdits, least)].compactMap(\.self)
+      guard let edit = edit(from: inventoryEdits, test: minimumTest) else { return [] }
+      return [edit]
     }
-    let short = listEdits
+
+    let inPlace = listEdits
     let rewritten = rewritingEdits
-    let exact = isWhole && rewritten != nil ? edit(short, .outline) : nil
-    return [exact, edit(rewritten, least, isRewritten: true), edit(short, least)].compactMap(\.self)
+    var candidates: [TopologyEdit] = []
+    // An edit in place is preferred to a rewrite only if it gives exactly the planned cluster.
+    if isWhole, rewritten != nil, let exact = edit(from: inPlace, test: .outline) {
+      candidates.append(exact)
+    }
+    if let rewrite = edit(from: rewritten, test: minimumTest, isRewritten: true) {
+      candidates.append(rewrite)
+    }
+    if let fallback = edit(from: inPlace, test: minimumTest) { candidates.append(fallback) }
+    return candidates
   }
 
   /// Returns whether the document states the facts that a change is about.
@@ -57,18 +67,21 @@ struct TopologyWriter {
       || cluster.balancers.allSatisfy { document.states($0.span) }
   }
 
-  /// Returns the edits with their made-up values marked.
-  private func edit(_ edits: [TextEdit]?, _ test: TopologyEdit.Test, isRewritten: Bool = false)
+  /// Completes the edits to the machines: updates `--initial-cluster`, and marks the made-up values.
+  /// Returns `nil` if there are no edits, if one is outside the document, or if two overlap.
+  private func edit(from edits: [TextEdit]?, test: TopologyEdit.Test, isRewritten: Bool = false)
     -> TopologyEdit?
   {
-    guard let own = edits?.uniqued, !own.isEmpty, own.allSatisfy({ document.states($0.span) }),
-      let all = updatingInitialCluster(own).innermostFirst.withoutOverlap
+    guard let machineEdits = edits?.uniqued, !machineEdits.isEmpty,
+      machineEdits.allSatisfy({ document.states($0.span) }),
+      let allEdits = updatingInitialCluster(machineEdits).innermostFirst.withoutOverlap
     else { return nil }
-    let (edits, change) = marking(all)
+
+    let marked = marking(allEdits)
     return TopologyEdit(
-      change: change, edits: edits, initialClusterEdits: initialClusterEdits(besides: own),
-      test: test, isRewritten: isRewritten, improvement: improvement,
-      option: option, files: files)
+      change: marked.change, edits: marked.edits,
+      initialClusterEdits: initialClusterEdits(besides: machineEdits),
+      test: test, isRewritten: isRewritten, improvement: improvement, option: option, files: files)
   }
 
   var addedMachines: [TopologyChange.Machine] {
@@ -81,16 +94,21 @@ struct TopologyWriter {
 
   /// The changes, with only the first for each machine. That one gives it all of its final failure domains.
   var netChanges: [TopologyChange] {
-    var changed: Set<String> = []
-    return option.changes.filter { change in
-      change.machine.map { changed.insert($0.name).inserted } ?? true
+    var seenMachines: Set<String> = []
+    var changes: [TopologyChange] = []
+    for change in option.changes {
+      if let machine = change.machine, !seenMachines.insert(machine.name).inserted { continue }
+      changes.append(change)
     }
+    return changes
   }
 
   /// Returns the failure-domain type that a machine's first change is about.
   private func level(of machine: TopologyChange.Machine) -> String? {
-    improvement.stages(of: option).first { $0.option.changes.contains { $0.machine == machine } }?
-      .improvement.level
+    let firstStage = improvement.stages(of: option).first { stage in
+      stage.option.changes.contains { $0.machine == machine }
+    }
+    return firstStage?.improvement.level
   }
 
   /// Returns the failure domains that a machine has in the end and did not have, starting with its target.
@@ -100,11 +118,14 @@ struct TopologyWriter {
     guard let target, let level = level(of: machine) else { return [] }
     let old = domains(of: machine.name, in: cluster).map { [$0.level] + $0.names }
     let new = domains(of: machine.name, in: option.cluster).filter { $0.names.count == 1 }
-    let others = new.filter { $0.level != level && !old.contains([$0.level] + $0.names) }
-    return [(level, new.first { $0.level == level }?.names[0] ?? target.name)]
-      + others.uniqued(by: \.level).map { ($0.level, $0.names[0]) }
+
+    // For example, a move to another zone may also put the machine in another rack.
+    let targetName = new.first { $0.level == level }?.names[0] ?? target.name
+    let otherLevels = new.filter { $0.level != level && !old.contains([$0.level] + $0.names) }
+    return [(level, targetName)] + otherLevels.uniqued(by: \.level).map { ($0.level, $0.names[0]) }
   }
 
+  /// Returns the failure domains of the node, etcd member or load balancer with this machine name.
   func domains(of machine: String, in cluster: Cluster) -> [FailureDomain] {
     let node = cluster.nodes.firstIndex { $0.name == machine }
     let members = cluster.etcd.members.filter {
@@ -121,7 +142,8 @@ struct TopologyWriter {
 
   // MARK: Specs and descriptions
 
-  /// The edits that keep the form in which the file lists its machines.
+  /// The edits that keep the form in which the file lists its machines, or `nil` if a change cannot be
+  /// written that way.
   private var listEdits: [TextEdit]? {
     var changes: [MachineEdit.List: [MachineEdit]] = [:]
     var settings: [[TextEdit]?] = [endpointEdits, backendEdits]
@@ -131,14 +153,7 @@ struct TopologyWriter {
       case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .leaseLocally,
         .promote, .assumeDedicatedMachines, .addStackedMembers, .addControlPlane:
         return nil
-      case .shareEndpoint:
-        settings.append(
-          option.cluster.sharedEndpoint.flatMap {
-            editor.edits(
-              sharingEndpoint: $0.address.host, isNewVIP: $0.isPlaceholder,
-              needsBalancer: $0.needsBalancer,
-              at: document.anchor)
-          })
+      case .shareEndpoint: settings.append(sharedEndpointEdits)
       case .forget(let member): changes[.members, default: []].append(MachineEdit(.remove, member))
       case .place(let machine, let to):
         changes[machine.list, default: []].append(
@@ -149,21 +164,39 @@ struct TopologyWriter {
       case .add(let machine, _):
         for (list, edit) in additions(of: machine) { changes[list, default: []].append(edit) }
       case .remove(let machine, let from):
-        let member = member(on: machine.name, in: cluster)?.name
-        if machine.list != .members {
-          changes[machine.list, default: []].append(MachineEdit(.remove, machine.name, from: from))
+        for (list, edit) in removals(of: machine, from: from) {
+          changes[list, default: []].append(edit)
         }
         changes[.balancers, default: []] += listedBalancers(on: machine, in: cluster).map {
           MachineEdit(.remove, $0.name, on: machine.name)
         }
-        if machine.list == .members || member != nil {
-          changes[.members, default: []].append(
-            MachineEdit(.remove, member ?? machine.name, from: from))
-        }
       }
     }
+
     let level = netChanges.firstResult(\.machine).flatMap(level(of:))
-    return ([editor.edits(changes, at: document.anchor, level: level)] + settings).allJoined
+    let machineEdits = editor.edits(changes, at: document.anchor, level: level)
+    return ([machineEdits] + settings).allJoined
+  }
+
+  private var sharedEndpointEdits: [TextEdit]? {
+    guard let endpoint = option.cluster.sharedEndpoint else { return nil }
+    return editor.edits(
+      sharingEndpoint: endpoint.address.host, isNewVIP: endpoint.isPlaceholder,
+      needsBalancer: endpoint.needsBalancer, at: document.anchor)
+  }
+
+  /// Returns the removals of a machine and of its etcd member, which may have another name.
+  private func removals(of machine: TopologyChange.Machine, from domain: String?)
+    -> [(list: MachineEdit.List, edit: MachineEdit)]
+  {
+    let memberName = member(on: machine.name, in: cluster)?.name
+    if machine.list == .members {
+      return [(.members, MachineEdit(.remove, memberName ?? machine.name, from: domain))]
+    }
+
+    var edits = [(machine.list, MachineEdit(.remove, machine.name, from: domain))]
+    if let memberName { edits.append((.members, MachineEdit(.remove, memberName, from: domain))) }
+    return edits
   }
 
   /// Returns the load balancers on a control-plane node, if the file has an entry for each node's.
@@ -209,7 +242,8 @@ extension [TextEdit] {
   fileprivate var innermostFirst: [TextEdit] {
     func depth(_ edit: TextEdit) -> Int {
       let lines = edit.replacement.drop(while: \.isNewline)
-      return lines.count == edit.replacement.count ? .max : lines.prefix { $0 == " " }.count
+      let continuesLine = lines.count == edit.replacement.count
+      return continuesLine ? .max : lines.prefix { $0 == " " }.count
     }
     return sorted { depth($0) > depth($1) }
   }
