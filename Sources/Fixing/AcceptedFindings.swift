@@ -17,9 +17,11 @@ struct AcceptedFindings {
 
     let findings = Dictionary(grouping: state.report.findings.filter(isSelected), by: \.cluster)
     for cluster in state.reading.models {
-      guard let own = findings[cluster.name] else { continue }
+      guard let selectedFindings = findings[cluster.name] else { continue }
       let assessment = Assessment(cluster)
-      outagesByCluster[cluster.name] = own.compactMap { RequirementOutage(of: $0, in: assessment) }
+      outagesByCluster[cluster.name] = selectedFindings.compactMap {
+        RequirementOutage(of: $0, in: assessment)
+      }
     }
   }
 

@@ -19,10 +19,34 @@ package struct DesignReview {
 
   /// Returns the report with a review of each cluster.
   package func added(to report: TableReport) -> TableReport {
-    let clusters = report.clusters.map(\.cluster)
     let checked = Dictionary(check.clusters.map { ($0.name, $0) }) { first, _ in first }
-    var reviews = Dictionary(clusters.map { ($0.name, ClusterReview()) }) { first, _ in first }
+    var reviews = reviewsWithFindings(of: report.clusters.map(\.cluster))
 
+    for assessment in report.clusters {
+      let cluster = assessment.cluster
+      guard var review = reviews[cluster.name] else { continue }
+      review.accepted = oneForEachOutage(review.accepted, in: assessment)
+      reviews[cluster.name] = review
+
+      let hasUnacceptedSinglePoint = assessment.standing == .fatal && review.accepted.isEmpty
+      guard hasUnacceptedSinglePoint || !review.findings.isEmpty else { continue }
+
+      // A change to the design has to wait until a running cluster is repaired.
+      if cluster.failures.isEmpty, let clusterReport = checked[cluster.name] {
+        review.addResult(of: clusterReport)
+      }
+      if review.findings.isEmpty { review.otherChanges = assessment.summary.fix }
+      reviews[cluster.name] = review
+    }
+
+    var report = report
+    report.reviews = reviews
+    return report
+  }
+
+  /// Returns a review with the reported and suppressed errors and warnings, by cluster name.
+  private func reviewsWithFindings(of clusters: [Cluster]) -> [String: ClusterReview] {
+    var reviews = Dictionary(clusters.map { ($0.name, ClusterReview()) }) { first, _ in first }
     for finding in check.findings where finding.severity > .note {
       for name in owners(of: finding, among: clusters) {
         reviews[name]?.findings.append(finding)
@@ -33,28 +57,11 @@ package struct DesignReview {
         reviews[name]?.accepted.append(entry)
       }
     }
-
-    for assessment in report.clusters {
-      let cluster = assessment.cluster
-      guard var review = reviews[cluster.name] else { continue }
-      review.accepted = oneForEachOutage(review.accepted, in: assessment)
-      reviews[cluster.name] = review
-
-      let isWeak = assessment.standing == .fatal && review.accepted.isEmpty
-      guard isWeak || !review.findings.isEmpty else { continue }
-
-      // A change to the design has to wait until a running cluster is repaired.
-      if cluster.failures.isEmpty { checked[cluster.name].map { review.addResult(of: $0) } }
-      if review.findings.isEmpty { review.otherChanges = assessment.summary.fix }
-      reviews[cluster.name] = review
-    }
-
-    var report = report
-    report.reviews = reviews
-    return report
+    return reviews
   }
 
-  /// Returns the accepted findings, without those that repeat a requirement's outage on the same terms.
+  /// Returns the suppressed findings without duplicates. A duplicate reports the same outage as an
+  /// unmet requirement, such as the loss of zone a, and is suppressed on the same terms.
   private func oneForEachOutage(_ accepted: [SuppressedFinding], in assessment: Assessment)
     -> [SuppressedFinding]
   {
@@ -71,10 +78,12 @@ package struct DesignReview {
   /// Returns the clusters that a finding concerns. One on a file belongs to the clusters that use the
   /// file, or to the nearest one if the file describes several.
   private func owners(of finding: Finding, among clusters: [Cluster]) -> [String] {
-    let users = clusters.filter { clusters.count == 1 || $0.files.contains(finding.span.file) }
     if let name = finding.cluster, clusters.contains(where: { $0.name == name }) { return [name] }
-    let nearest = users.filter { $0.anchor.file == finding.span.file && $0.anchor <= finding.span }
-      .max { $0.anchor < $1.anchor }
-    return (nearest.map { [$0] } ?? users).map(\.name)
+
+    let file = finding.span.file
+    let usingFile = clusters.filter { clusters.count == 1 || $0.files.contains(file) }
+    let startingAbove = usingFile.filter { $0.anchor.file == file && $0.anchor <= finding.span }
+    if let nearest = startingAbove.max(by: { $0.anchor < $1.anchor }) { return [nearest.name] }
+    return usingFile.map(\.name)
   }
 }

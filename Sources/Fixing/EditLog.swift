@@ -60,20 +60,21 @@ struct EditLog {
             isGuess: change.isGuess))
       }
     }
+
     for edit in proposals.compactMap(\.topology) {
       add(edit.locatedChanges, cluster: edit.change.cluster)
     }
 
-    let resolved = proposals.flatMap { proposal -> [(Finding, Finding.FixEdits)] in
+    let resolved = proposals.flatMap { proposal -> [(finding: Finding, fix: Finding.FixEdits)] in
       guard case .findings(let findings, let fix) = proposal.purpose else { return [] }
       return findings.map { ($0, fix) }
     }
-    for (finding, fix) in resolved.sorted(by: { $0.0.span < $1.0.span }) {
+    for (finding, fix) in resolved.sorted(by: { $0.finding.span < $1.finding.span }) {
       guard let index = addFix(entry(finding, fix), setting: fix.values) else { continue }
-      let owner = Self.owner(ofFlagIn: finding, state: state)
-      let changes = fix.edits.uniqued(by: \.span.file).map {
-        LocatedChange(owner.map { " for \($0)" } ?? "", by: $0)
-      }
+
+      // Each edited file gets one line: the fix's title, followed by the flag's component, if any.
+      let suffix = Self.owner(ofFlagIn: finding, state: state).map { " for \($0)" } ?? ""
+      let changes = fix.edits.uniqued(by: \.span.file).map { LocatedChange(suffix, by: $0) }
       add(changes, cluster: finding.cluster, fix: index)
     }
   }
@@ -92,65 +93,84 @@ struct EditLog {
   private mutating func addFix(_ entry: FixResult.Entry, setting values: [Finding.FlagValue])
     -> Int?
   {
-    let keys = values.map { [entry.finding.path, $0.name] + $0.owner }
-    let index = fixes.count
-    let leader =
-      zip(keys, values).firstResult { key, value in
-        setters[key].flatMap { fixes[$0].values.contains(value) ? nil : $0 }
-      } ?? index
-    fixes.append(Fix(entry: entry, values: values, leader: leader))
-    for key in keys { setters[key] = leader }
-    if leader == index { return index }
+    let flagKeys = values.map { [entry.finding.path, $0.name] + $0.owner }
+    let overriddenFix = zip(flagKeys, values).firstResult { key, value -> Int? in
+      guard let setter = setters[key], !fixes[setter].values.contains(value) else { return nil }
+      return setter
+    }
 
-    let kept = fixes[leader].values.filter { old in !values.contains { $0.name == old.name } }
-    let settings = (kept + values).map { "--\($0.name) to \($0.value)" }.uniqued
-    fixes[leader].values = kept + values
-    fixes[leader].entry.title = "set \(Words.listed(settings))"
-    if entry.isUnsafe { fixes[leader].entry.isUnsafe = true }
+    let index = fixes.count
+    let leader = overriddenFix ?? index
+    fixes.append(Fix(entry: entry, values: values, leader: leader))
+    for key in flagKeys { setters[key] = leader }
+
+    guard let overriddenFix else { return index }
+    merge(values, intoFixAt: overriddenFix, isUnsafe: entry.isUnsafe)
     return nil
   }
 
-  /// Moves the items of a file. If a machine is removed, that replaces the fixes to its own settings.
+  /// Gives an earlier fix the flag values of a later one, so that its title has the final values.
+  private mutating func merge(_ values: [Finding.FlagValue], intoFixAt index: Int, isUnsafe: Bool) {
+    let unchanged = fixes[index].values.filter { old in !values.contains { $0.name == old.name } }
+    let finalValues = unchanged + values
+    let settings = finalValues.map { "--\($0.name) to \($0.value)" }.uniqued
+
+    fixes[index].values = finalValues
+    fixes[index].entry.title = "set \(Words.listed(settings))"
+    if isUnsafe { fixes[index].entry.isUnsafe = true }
+  }
+
+  /// Moves the items of a file to their offsets after a batch. If the batch removes a machine, a fix
+  /// to that machine's settings loses its item, and gets the removal as its title.
   private mutating func moveItems(
     in path: String, to positions: EditSet.Positions, by proposals: [Proposal]
   ) {
-    items[path] = items[path]?.compactMap { item in
-      let place = item.offset..<item.offset
-      let removal = positions.edits(at: place).first {
-        $0.replacement.isEmpty && $0.span.start < item.offset && item.offset < $0.span.end
-      }
-      if let removal, let fix = item.fix,
-        let edit = proposals.firstResult({ $0.edits.contains(removal) ? $0.topology : nil })
-      {
-        fixes[fix].entry.title = ImprovementWording.joined(edit.change.steps)
-        return nil
-      }
+    guard let oldItems = items[path] else { return }
 
-      var moved = item
-      moved.offset = positions.range(after: place).lowerBound
-      return moved
+    func topologyEdit(deleting offset: Int) -> TopologyEdit? {
+      let deletion = positions.edits(at: offset..<offset).first { edit in
+        edit.replacement.isEmpty && edit.span.start < offset && offset < edit.span.end
+      }
+      guard let deletion else { return nil }
+      return proposals.firstResult { $0.edits.contains(deletion) ? $0.topology : nil }
     }
+
+    var movedItems: [Item] = []
+    for var item in oldItems {
+      if let fix = item.fix, let removal = topologyEdit(deleting: item.offset) {
+        fixes[fix].entry.title = ImprovementWording.joined(removal.change.steps)
+        continue
+      }
+      item.offset = positions.range(after: item.offset..<item.offset).lowerBound
+      movedItems.append(item)
+    }
+    items[path] = movedItems
   }
 
   /// Returns the changes in file order, with their lines in the files of `state`.
   func edits(in state: FixState) -> [FixText.Edit] {
-    items.keys.sorted(by: ByteSearch.isOrdered).flatMap { path -> [FixText.Edit] in
-      let bytes = state.texts[path] ?? []
-      var line = 1
-      var counted = 0
-      let edits = items[path, default: []].sorted { $0.offset < $1.offset }.map { item in
-        let end = min(item.offset, bytes.count)
-        line += bytes[counted..<end].count { $0 == UInt8(ascii: "\n") }
-        counted = end
-
-        let entry = item.fix.map { fixes[$0].entry }
-        let edit = FixText.Edit(
-          path: path, line: line, imperative: (entry?.title ?? "") + item.text,
-          cluster: item.cluster, isUnsafe: entry?.isUnsafe ?? false)
-        return (edit: edit, isGuess: item.isGuess)
-      }
-      return (edits.filter { !$0.isGuess } + edits.filter(\.isGuess)).map(\.edit)
-        .uniqued(by: { "\($0.line) \($0.imperative)" })
+    items.keys.sorted(by: ByteSearch.isOrdered).flatMap { path in
+      edits(inFileAt: path, bytes: state.texts[path] ?? [])
     }
+  }
+
+  /// Returns the changes to one file by line, except that guesses come last.
+  private func edits(inFileAt path: String, bytes: [UInt8]) -> [FixText.Edit] {
+    var changes: [FixText.Edit] = []
+    var guesses: [FixText.Edit] = []
+    var line = 1
+    var previousOffset = 0
+    for item in items[path, default: []].sorted(by: { $0.offset < $1.offset }) {
+      let offset = min(item.offset, bytes.count)
+      line += bytes[previousOffset..<offset].count { $0 == UInt8(ascii: "\n") }
+      previousOffset = offset
+
+      let entry = item.fix.map { fixes[$0].entry }
+      let edit = FixText.Edit(
+        path: path, line: line, imperative: (entry?.title ?? "") + item.text,
+        cluster: item.cluster, isUnsafe: entry?.isUnsafe ?? false)
+      if item.isGuess { guesses.append(edit) } else { changes.append(edit) }
+    }
+    return (changes + guesses).uniqued(by: { "\($0.line) \($0.imperative)" })
   }
 }

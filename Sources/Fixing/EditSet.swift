@@ -12,11 +12,13 @@ struct EditSet {
       let others = byPath[path(edit.span.file)] ?? []
       let index = others.partitioningIndex { edit.span < $0.span }
       // The edits are sorted and disjoint, so only the two neighbors can overlap.
-      return others[max(0, index - 1)..<min(others.count, index + 1)].allSatisfy {
+      let neighbors = others[max(0, index - 1)..<min(others.count, index + 1)]
+      return neighbors.allSatisfy {
         !$0.span.overlaps(edit.span) && $0.span.start != edit.span.start
       }
     }
     guard isFree else { return false }
+
     for edit in edits {
       let path = path(edit.span.file)
       let index = byPath[path, default: []].partitioningIndex { edit.span < $0.span }
@@ -53,8 +55,8 @@ struct EditSet {
     fileprivate init(_ edits: [TextEdit]) {
       self.edits = edits
       for edit in edits {
-        shifts.append(
-          shifts[shifts.count - 1] + edit.replacement.utf8.count - edit.span.range.count)
+        let growth = edit.replacement.utf8.count - edit.span.range.count
+        shifts.append(shifts[shifts.count - 1] + growth)
       }
     }
 
@@ -62,23 +64,31 @@ struct EditSet {
     func edits(at range: Range<Int>) -> ArraySlice<TextEdit> {
       let first = edits.partitioningIndex { edit in
         edit.span.end > range.lowerBound
-          || edit.span.range.isEmpty && edit.span.end == range.lowerBound
+          || edit.isInsertion(at: range.lowerBound)
       }
       return edits[first...].prefix { edit in
         edit.span.start < range.upperBound
-          || edit.span.range.isEmpty && edit.span.end == range.upperBound
+          || edit.isInsertion(at: range.upperBound)
       }
     }
 
     /// Returns the position of a range after the edits, including the text that they write at it.
     func range(after range: Range<Int>) -> Range<Int> {
-      let own = edits(at: range)
-      let start =
-        min(range.lowerBound, own.first?.span.range.lowerBound ?? .max) + shifts[own.startIndex]
-      let end = max(range.upperBound, own.last?.span.range.upperBound ?? 0) + shifts[own.endIndex]
+      // Widen the range to cover the edits that touch it.
+      let touching = edits(at: range)
+      let oldStart = min(range.lowerBound, touching.first?.span.range.lowerBound ?? .max)
+      let oldEnd = max(range.upperBound, touching.last?.span.range.upperBound ?? 0)
+
+      // The start moves with the earlier edits, and the end also with the touching ones.
+      let start = oldStart + shifts[touching.startIndex]
+      let end = oldEnd + shifts[touching.endIndex]
       return start..<max(start, end)
     }
   }
+}
+
+extension TextEdit {
+  fileprivate func isInsertion(at offset: Int) -> Bool { span.range.isEmpty && span.end == offset }
 }
 
 extension [TextEdit] {

@@ -58,28 +58,24 @@ package struct FixAdvice {
 
     let (isPatch, refusal) = access(to: fixable.map { path($0.span.file) }.uniqued, in: list)
     let result =
-      fixable.allSatisfy(\.needsUnsafeFix)
-      ? Fixer.fix(
-        list, reading: reading, options: options, way: .fix(unsafe: true), refusal: refusal)
-      : Fixer.recommendedFix(list, reading: reading, options: options, goals: nil, refusal: refusal)
+      if fixable.allSatisfy(\.needsUnsafeFix) {
+        Fixer.fix(
+          list, reading: reading, options: options, way: .fix(unsafe: true), refusal: refusal)
+      } else {
+        Fixer.recommendedFix(list, reading: reading, options: options, goals: nil, refusal: refusal)
+      }
+
+    let arguments = ["check", "--fix"] + (isPatch ? ["--diff"] : []) + result.unsafeFlag
     return Run(
-      command: options.command(
-        ["check", "--fix"] + (isPatch ? ["--diff"] : []) + result.unsafeFlag), result: result,
+      command: options.command(arguments), result: result,
       after: result.report, clusters: result.reading.describedClusters)
   }
 
   /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.
   private func improvement(of report: CheckReport) -> Run? {
-    // An error without a fix of its own may be about a setting that `improve` changes, such as the endpoint.
-    let advised = Set(report.clusters.filter { $0.advisedCluster != nil }.map(\.name))
-    let topologyFindings = report.findings.filter { finding in
-      guard !finding.callsForOtherTopology else { return finding.severity > .note }
-      return finding.severity == .error && !finding.hasApplicableFix
-        && finding.cluster.map(advised.contains) == true
-    }
-    let faulty = Set(topologyFindings.compactMap(\.cluster))
-    let unlisted = report.findings.filter(\.needsListOfImprove).compactMap(\.cluster)
-    let candidates = editableClusters(of: report, among: faulty.union(unlisted))
+    let faulty = clustersWithFaultyTopology(in: report)
+    let withFaultyList = report.findings.filter(\.needsImproveToListMembers).compactMap(\.cluster)
+    let candidates = editableClusters(of: report, among: faulty.union(withFaultyList))
     if candidates.isEmpty { return nil }
 
     let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.editedFile)
@@ -102,6 +98,20 @@ package struct FixAdvice {
     let clusters = files.flatMap { clustersByFile[$0] ?? [] }
     let paths = clusters.flatMap { inputPaths(of: $0.cluster) }.uniqued
     return improve(clusters, at: paths, changingOnly: faulty, of: report)
+  }
+
+  /// Returns the names of the clusters that have an error or a warning for `improve` to resolve.
+  private func clustersWithFaultyTopology(in report: CheckReport) -> Set<String> {
+    let advised = Set(report.clusters.filter { $0.advisedCluster != nil }.map(\.name))
+    let topologyFindings = report.findings.filter { finding in
+      if finding.callsForOtherTopology { return finding.severity > .note }
+
+      // An error without a fix may be about a setting that `improve` changes, such as the endpoint.
+      guard finding.severity == .error, !finding.hasApplicableFix, let cluster = finding.cluster
+      else { return false }
+      return advised.contains(cluster)
+    }
+    return Set(topologyFindings.compactMap(\.cluster))
   }
 
   /// Returns the paths that give `improve` all of a cluster's evidence, such as a proxy's config.
@@ -165,11 +175,12 @@ package struct FixAdvice {
     let result = Fixer.recommendedFix(
       improveList, reading: improveReading, options: optionsWithBaseline, goals: options.survive,
       refusal: refusal)
-    let reshaped = result.topologyEdits.filter { $0.option.changes != [.listMembers] }
+
     let isNeeded =
-      !result.topologyEdits.isEmpty || report.findings.contains(where: \.needsListOfImprove)
-    guard isNeeded, faulty.isSuperset(of: reshaped.map(\.change.cluster)), result.isConclusive
-    else { return nil }
+      !result.topologyEdits.isEmpty || report.findings.contains(where: \.needsImproveToListMembers)
+    let machineEdits = result.topologyEdits.filter { $0.option.changes != [.listMembers] }
+    let changesOnlyFaulty = faulty.isSuperset(of: machineEdits.map(\.change.cluster))
+    guard isNeeded, changesOnlyFaulty, result.isConclusive else { return nil }
 
     // The fixer took `--survive` as its goal, so the printed command needs that flag too.
     var printedOptions = improveOptions
@@ -191,6 +202,7 @@ package struct FixAdvice {
     let isPatch = paths.allSatisfy {
       isLocal($0) && System.kind(of: $0) == .file && refusal($0) != nil
     }
+    // A patch writes no file, so only the encoding can prevent it.
     return (isPatch, isPatch ? FixedFiles.encodingRefusal : refusal)
   }
 
@@ -277,7 +289,7 @@ extension FixResult {
 
 extension Finding {
   /// Whether the fix is a list of members that `check --fix` would write only as an unsafe fix.
-  fileprivate var needsListOfImprove: Bool {
+  fileprivate var needsImproveToListMembers: Bool {
     severity > .note && listsMembersInSpec && needsUnsafeFix
   }
 }

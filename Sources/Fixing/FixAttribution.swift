@@ -5,7 +5,7 @@ package import Rules
 internal import Syntax
 
 /// Gives each change of a run to the finding that it resolves. `check`, the table and the editor print the
-/// result, so none of them can tell another story than `improve --write`.
+/// result, so all of them agree with `improve --write`.
 package struct FixAttribution {
   /// The findings, each with its part of the run as `plannedFix`.
   package private(set) var findings: [Finding]
@@ -20,6 +20,7 @@ package struct FixAttribution {
 
     let uncovered = assignOwnFixes(result.applied)
 
+    // A finding that is gone without a fix of its own was resolved by the cluster's other changes.
     let remaining = Set(after.findings.map { $0.identity(in: after.files) })
     let edits = Dictionary(grouping: result.topologyEdits, by: \.change.cluster)
     for cluster in report.clusters {
@@ -41,20 +42,24 @@ package struct FixAttribution {
     var unassigned = Dictionary(grouping: applied.indices) { applied[$0].finding }
     for (index, finding) in findings.enumerated() {
       findings[index].plannedFix = nil
-      guard let own = unassigned[identities[index]], !own.isEmpty else { continue }
+      let identity = identities[index]
+      guard let candidates = unassigned[identity], !candidates.isEmpty else { continue }
 
-      let position = own.firstIndex { applied[$0].title == finding.fixes.first?.title } ?? 0
-      let entry = applied[own[position]]
-      unassigned[identities[index]]?.remove(at: position)
-      var fix =
-        finding.fixes.first { $0.title == entry.title }
-        ?? .init(title: entry.title, safety: .safe, edits: [])
+      // Several findings may share an identity, so prefer the entry with the title of this one's fix.
+      let position = candidates.firstIndex { applied[$0].title == finding.fixes.first?.title } ?? 0
+      let entry = applied[candidates[position]]
+      unassigned[identity]?.remove(at: position)
+
+      // A later edit may have changed the title.
+      let offeredFix = finding.fixes.first { $0.title == entry.title }
+      var fix = offeredFix ?? .init(title: entry.title, safety: .safe, edits: [])
       fix.safety = entry.isUnsafe ? .unsafe : .safe
       findings[index].plannedFix = fix
     }
     return unassigned.values.joined().sorted().map { applied[$0] }
   }
 
+  /// Gives each finding at the `resolved` indices the steps of a topology edit that resolve it.
   private mutating func assign(_ edit: TopologyEdit, to resolved: [Int], profile: Profile) {
     let original = edit.improvement.original
     let view = ClusterView(
@@ -74,43 +79,53 @@ package struct FixAttribution {
     }
   }
 
-  /// Gives a requirement the fixes that let the components start. If it needs no change of topology, it
-  /// gets those of all errors.
+  /// Starts the planned fix of each unmet requirement with the fixes that let the components start.
+  /// If there is neither a startup error nor a topology change, it gets the fixes of all errors.
   private mutating func assignPrerequisites(to resolved: [Int], in cluster: Cluster) {
     let unmet = resolved.filter { findings[$0].rule == Catalog.unmetRequirement.name }
     if unmet.isEmpty { return }
 
-    let ofFiles = indicesByCluster[nil, default: []].filter {
+    let fileFindings = indicesByCluster[nil, default: []].filter {
       cluster.files.contains(findings[$0].span.file)
     }
-    let errors = (indicesByCluster[cluster.name, default: []] + ofFiles).map { findings[$0] }
+    let errors = (indicesByCluster[cluster.name, default: []] + fileFindings).map { findings[$0] }
       .filter { $0.severity == .error && $0.rule != Catalog.unmetRequirement.name }
     let startupErrors = errors.filter(\.stopsComponent)
+
     for index in unmet {
-      let own = findings[index].plannedFix?.steps ?? []
-      let causes = own.isEmpty && startupErrors.isEmpty ? errors : startupErrors
+      let topologySteps = findings[index].plannedFix?.steps ?? []
+      let hasKnownCause = !topologySteps.isEmpty || !startupErrors.isEmpty
+      let causes = hasKnownCause ? startupErrors : errors
+      let prerequisites = causes.flatMap { $0.plannedFix?.steps ?? [] }
+
+      // `plan` appends, and the prerequisites must come first.
       findings[index].plannedFix = nil
-      plan(causes.flatMap { $0.plannedFix?.steps ?? [] } + own, for: index)
+      plan(prerequisites + topologySteps, for: index)
     }
   }
 
-  /// Adds a fix to the one that most likely uncovered it: the gravest about the same component or file.
+  /// Adds the fix of a finding that appeared during the run to the fix that most likely uncovered it:
+  /// that of the most severe finding about the same component or file.
   private mutating func assign(uncovered entry: FixResult.Entry) {
-    let own = entry.finding
-    let planned = [own.cluster, nil].uniqued.flatMap { indicesByCluster[$0] ?? [] }
-      .filter { findings[$0].plannedFix != nil }.sorted {
-        findings[$0].severity > findings[$1].severity
-      }
-    // A later fix may only have changed the value of an earlier one.
-    if planned.contains(where: { findings[$0].plannedFix?.steps.contains(entry.title) == true }) {
-      return
-    }
+    let uncovered = entry.finding
+    // Findings about a file have no cluster.
+    let related = [uncovered.cluster, nil].uniqued.flatMap { indicesByCluster[$0] ?? [] }
+    let candidates = related.filter { findings[$0].plannedFix != nil }
+      .sorted { findings[$0].severity > findings[$1].severity }
 
-    let ofFile = planned.filter { identities[$0].path == own.path }
-    let cause =
-      planned.first { own.component != nil && identities[$0].component == own.component }
-      ?? ofFile.first { !findings[$0].fixes.isEmpty } ?? ofFile.first ?? planned.first
-    if let cause { plan([entry.title], for: cause, isUnsafe: entry.isUnsafe) }
+    // A later fix may only have changed the value of an earlier one.
+    let isListed = candidates.contains {
+      findings[$0].plannedFix?.steps.contains(entry.title) == true
+    }
+    if isListed { return }
+
+    let ofSameComponent = candidates.first { index in
+      uncovered.component != nil && identities[index].component == uncovered.component
+    }
+    let inSameFile = candidates.filter { identities[$0].path == uncovered.path }
+    let bestInSameFile = inSameFile.first { !findings[$0].fixes.isEmpty } ?? inSameFile.first
+    guard let cause = ofSameComponent ?? bestInSameFile ?? candidates.first else { return }
+    plan([entry.title], for: cause, isUnsafe: entry.isUnsafe)
   }
 
   /// Adds steps to the planned fix of a finding.
@@ -124,13 +139,13 @@ package struct FixAttribution {
 }
 
 extension Finding {
-  /// Explains why the fix for a short list has more etcd members than the message.
+  /// Explains why the fix for an incomplete list has more etcd members than the message.
   fileprivate mutating func mentionGrowth(ofEtcdTo count: Int) {
     guard let label, category == .etcdEndpoints else { return }
     self.label = "\(label) (etcd grows to \(count) members)"
   }
 
-  /// Explains why the fix for a short list omits a machine that the label calls missing.
+  /// Explains why the fix for an incomplete list omits a machine that the label calls missing.
   fileprivate mutating func mentionRemoval(of machines: [String]) {
     let named = risk.names.filter(machines.contains)
     guard let label, !named.isEmpty, !callsForOtherTopology else { return }

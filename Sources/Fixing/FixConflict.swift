@@ -13,7 +13,9 @@ struct FileGroups {
   init(_ reading: Reading) {
     paths = reading.files.map(\.path)
     let indices = Dictionary(zip(paths, paths.indices)) { first, _ in first }
-    (self.indices, sets) = (indices, DisjointSets(count: paths.count))
+    self.indices = indices
+    sets = DisjointSets(count: paths.count)
+
     for cluster in reading.models {
       let files = cluster.files.compactMap { reading.file($0).flatMap { indices[$0.path] } }
       for file in files { sets.join(files[0], file) }
@@ -43,7 +45,7 @@ struct FixConflict {
 
     static func all(in report: CheckReport) -> [NewError] {
       report.findings.filter { $0.severity == .error }.map {
-        NewError(rule: $0.rule, path: place($0, report).0.path, cluster: $0.cluster)
+        NewError(rule: $0.rule, path: locate($0, in: report).key.path, cluster: $0.cluster)
       }
     }
   }
@@ -53,12 +55,19 @@ struct FixConflict {
     let message: String
     let range: Range<Int>
 
-    /// Returns whether `other`, a later finding of the same rule and file, is this finding. `range`
-    /// is this finding's range after the edits.
-    func matches(_ other: Place, movedTo range: Range<Int>) -> Bool {
-      range.lowerBound < other.range.upperBound && other.range.lowerBound < range.upperBound
-        || message == other.message && range.lowerBound <= other.range.upperBound
-          && other.range.lowerBound <= range.upperBound
+    /// Returns the place after a file's edits. `positions` is `nil` if the file was not edited.
+    func moved(by positions: EditSet.Positions?) -> Place {
+      Place(message: message, range: positions?.range(after: range) ?? range)
+    }
+
+    /// Returns whether two places of one rule and file belong to the same finding: they overlap, or
+    /// they are adjacent and have the same message.
+    func matches(_ other: Place) -> Bool {
+      let overlaps =
+        range.lowerBound < other.range.upperBound && other.range.lowerBound < range.upperBound
+      let touches =
+        range.lowerBound <= other.range.upperBound && other.range.lowerBound <= range.upperBound
+      return overlaps || (touches && message == other.message)
     }
   }
 
@@ -73,16 +82,28 @@ struct FixConflict {
   static func all(before: FixState, after: FixState, edits: EditSet, batch: [Proposal])
     -> [FixConflict]
   {
+    let broken = brokenFiles(before: before.report, after: after.report)
+    // The clusters of a broken file are missing, whichever proposal is at fault.
+    let missed = broken.isEmpty ? missedGoals(of: batch, after: after) : []
+
+    let positions = edits.positionsByPath
+    let unresolved = unresolvedFindings(
+      of: batch, before: before.report, after: after.report, positions: positions)
+    let errors = newErrors(
+      of: batch, before: before.report, after: after.report, positions: positions)
+    return broken + missed + unresolved + errors
+  }
+
+  /// Returns a conflict for each new input problem, such as a syntax error.
+  private static func brokenFiles(before: CheckReport, after: CheckReport) -> [FixConflict] {
     let known = Set(
-      before.report.problems.problems.map { Key(path: $0.path, message: $0.problem.message) })
-    let broken = after.report.problems.problems.filter {
+      before.problems.problems.map { Key(path: $0.path, message: $0.problem.message) })
+    let newProblems = after.problems.problems.filter {
       !known.contains(Key(path: $0.path, message: $0.problem.message))
-    }.map {
+    }
+    return newProblems.map {
       FixConflict(path: $0.path, reason: "the fix would break the file: \($0.problem.message)")
     }
-    // The clusters of a broken file are missing, whichever proposal is at fault.
-    let missed = broken.isEmpty ? missedGoals(after: after, batch) : []
-    return broken + missed + findingConflicts(before.report, after.report, edits, batch)
   }
 
   /// Returns a conflict for each cluster that is read differently after edits that only add comments.
@@ -103,72 +124,79 @@ struct FixConflict {
     }
   }
 
-  private static func missedGoals(after: FixState, _ batch: [Proposal]) -> [FixConflict] {
+  /// Returns a conflict for each topology edit whose cluster does not read back as planned.
+  private static func missedGoals(of batch: [Proposal], after: FixState) -> [FixConflict] {
     let clusters = Dictionary(grouping: after.reading.clusters, by: \.name)
     return batch.compactMap { proposal in
-      guard let edit = proposal.topology,
-        clusters[edit.change.cluster]?.contains(where: edit.isAchieved) != true
-      else { return nil }
+      guard let edit = proposal.topology else { return nil }
+      if clusters[edit.change.cluster, default: []].contains(where: edit.isAchieved) { return nil }
+
       return FixConflict(
         path: proposal.identity.path, reason: TopologyPlan.unsupportedNotation,
         culprit: proposal.identity)
     }
   }
 
-  private static func findingConflicts(
-    _ before: CheckReport, _ after: CheckReport, _ edits: EditSet, _ batch: [Proposal]
+  /// Returns a conflict for each finding that is still reported after its fix.
+  private static func unresolvedFindings(
+    of batch: [Proposal], before: CheckReport, after: CheckReport,
+    positions: [String: EditSet.Positions]
   ) -> [FixConflict] {
-    var conflicts: [FixConflict] = []
-    let old = places(before)
-    let new = places(after)
-    let positions = edits.positionsByPath
-    func moved(_ place: Place, in path: String) -> Range<Int> {
-      positions[path]?.range(after: place.range) ?? place.range
+    let remaining = places(in: after)
+    return batch.flatMap(\.findings).compactMap { finding in
+      let (key, place) = locate(finding, in: before)
+      let movedPlace = place.moved(by: positions[key.path])
+      guard remaining[key, default: []].contains(where: movedPlace.matches) else { return nil }
+      return FixConflict(path: key.path, reason: "the fix would not resolve the finding")
     }
-    for finding in batch.flatMap(\.findings) {
-      let (key, place) = place(finding, before)
-      let range = moved(place, in: key.path)
-      if new[key]?.contains(where: { place.matches($0, movedTo: range) }) == true {
-        conflicts.append(.init(path: key.path, reason: "the fix would not resolve the finding"))
-      }
-    }
-    // A change of topology moves and rewords a cluster's errors, so only their rules are compared.
-    let reshaped = Dictionary(
-      grouping: batch.filter { $0.topology != nil }, by: \.topology?.change.cluster)
+  }
+
+  /// Returns a conflict for each error that was not reported before the batch.
+  private static func newErrors(
+    of batch: [Proposal], before: CheckReport, after: CheckReport,
+    positions: [String: EditSet.Positions]
+  ) -> [FixConflict] {
+    let oldPlaces = places(in: before)
     let oldErrors = Set(
       before.findings.filter { $0.severity == .error }.map { [$0.cluster, $0.rule] })
-    for finding in after.findings where finding.severity == .error {
-      let (key, place) = place(finding, after)
-      let culprit = reshaped[finding.cluster]?.first?.identity
-      let isOld =
-        culprit != nil
-        ? oldErrors.contains([finding.cluster, finding.rule])
-        : old[key]?.contains { other in
-          other.message == place.message
-            || other.matches(place, movedTo: moved(other, in: key.path))
-        }
+    let topologyProposals = Dictionary(
+      grouping: batch.filter { $0.topology != nil }, by: \.topology?.change.cluster)
+
+    func isKnownByPlace(_ place: Place, key: Key) -> Bool {
+      oldPlaces[key, default: []].contains { old in
+        old.message == place.message || old.moved(by: positions[key.path]).matches(place)
+      }
+    }
+
+    func isKnownByRule(_ error: Finding) -> Bool {
+      if oldErrors.contains([error.cluster, error.rule]) { return true }
       // A requirement that was not met stays unproven until the user replaces the placeholders.
-      let awaitsPlaceholders =
-        finding.rule == Catalog.unprovenRequirement.name
-        && oldErrors.contains([finding.cluster, Catalog.unmetRequirement.name])
-      if isOld == true || awaitsPlaceholders && culprit != nil { continue }
-
-      conflicts.append(
-        .init(
-          path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
-          culprit: culprit,
-          newError: NewError(rule: key.rule, path: key.path, cluster: finding.cluster)))
+      return error.rule == Catalog.unprovenRequirement.name
+        && oldErrors.contains([error.cluster, Catalog.unmetRequirement.name])
     }
-    return conflicts
-  }
 
-  private static func places(_ report: CheckReport) -> [Key: [Place]] {
-    Dictionary(grouping: report.findings.map { place($0, report) }, by: \.0).mapValues {
-      $0.map(\.1)
+    return after.findings.filter { $0.severity == .error }.compactMap { error in
+      let (key, place) = locate(error, in: after)
+      let topologyProposal = topologyProposals[error.cluster]?.first
+      // A change of topology moves and rewords a cluster's errors, so only their rules are compared.
+      let isKnown = topologyProposal == nil ? isKnownByPlace(place, key: key) : isKnownByRule(error)
+      if isKnown { return nil }
+
+      return FixConflict(
+        path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
+        culprit: topologyProposal?.identity,
+        newError: NewError(rule: key.rule, path: key.path, cluster: error.cluster))
     }
   }
 
-  private static func place(_ finding: Finding, _ report: CheckReport) -> (Key, Place) {
+  /// Returns the places of the findings, by rule and file.
+  private static func places(in report: CheckReport) -> [Key: [Place]] {
+    let located = report.findings.map { locate($0, in: report) }
+    return Dictionary(grouping: located, by: \.key).mapValues { $0.map(\.place) }
+  }
+
+  private static func locate(_ finding: Finding, in report: CheckReport) -> (key: Key, place: Place)
+  {
     let path = report.files.file(finding.span.file)?.path ?? ""
     return (
       Key(rule: finding.rule, path: path),

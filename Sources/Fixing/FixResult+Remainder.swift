@@ -18,8 +18,10 @@ extension FixResult {
   package var tasks: [FixText.Task] {
     let changes = unwritten.map { item in
       let alternative =
-        item.lines.map { $0.isEmpty ? "" : "; use these lines:" }
-        ?? "; -o yaml prints a spec with the changes"
+        switch item.lines {
+        case nil: "; -o yaml prints a spec with the changes"
+        case let lines?: lines.isEmpty ? "" : "; use these lines:"
+        }
       return FixText.Task(
         place: item.change.path,
         text:
@@ -60,7 +62,7 @@ extension FixResult {
     }
   }
 
-  /// Asks for the backends that do not match the new nodes, unless a finding already does.
+  /// A task for each backend list that does not match the new node count, unless a finding reports it.
   private var backendTasks: [FixText.Task] {
     let resized = topologyEdits.filter {
       $0.option.cluster.apiServers.count != $0.improvement.original.apiServers.count
@@ -89,23 +91,25 @@ extension FixResult {
 
   /// The errors and warnings that remain, except those that an unwritten change would resolve.
   private var remainingFindings: [FixText.Task] {
-    let waiting = Set(unwritten.map(\.change.cluster))
-    let obstacles = Dictionary(skipped.map { ($0.finding, $0.obstacle) }) { first, _ in first }
+    let unwrittenClusters = Set(unwritten.map(\.change.cluster))
     let findings = report.findings.filter { finding in
       let followsTopology =
         finding.concernsTopology || finding.rule == Catalog.unmetRequirement.name
-      return finding.severity > .note
-        && !(followsTopology && waiting.contains(finding.cluster ?? ""))
+      let awaitsChange = followsTopology && unwrittenClusters.contains(finding.cluster ?? "")
+      return finding.severity > .note && !awaitsChange
     }
+
+    let skippedFixes = Dictionary(skipped.map { ($0.finding, $0) }) { first, _ in first }
     let index = PlaceholderIndex(marks: reading.models.flatMap(\.stated.marks))
-    return findings.flatMap {
-      tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil, placeholders: index)
+    let allTasks = findings.flatMap { finding in
+      let obstacle = skippedFixes[finding.identity(in: report.files)]?.obstacle
+      return tasks(for: finding, obstacle: obstacle, placeholders: index)
     }
-    .uniqued { [$0.place, $0.text] }
+    return allTasks.uniqued { [$0.place, $0.text] }
   }
 
   /// Counts the lines that have a made-up DNS name, including those of a multiline string, which cannot
-  /// have a mark. Other values may stand for something else in another place.
+  /// have a mark. Returns 0 for any other value, whose text may mean something else on another line.
   private func occurrences(ofHost value: MadeUpValue, in file: FileID) -> Int {
     guard value == MadeUpValue(host: value.text), value.text.contains("."),
       let bytes = reading.file(file)?.bytes
@@ -113,33 +117,46 @@ extension FixResult {
     return bytes.split(separator: UInt8(ascii: "\n")).count { !value.ranges(in: $0).isEmpty }
   }
 
+  /// Returns the user's tasks for a remaining finding. `obstacle` is the reason why its fix was skipped.
   private func tasks(
-    for finding: Finding, _ obstacle: Obstacle?, placeholders index: PlaceholderIndex
+    for finding: Finding, obstacle: Obstacle?, placeholders index: PlaceholderIndex
   ) -> [FixText.Task] {
-    func task(_ text: String, at span: Span) -> FixText.Task {
-      FixText.Task(place: report.files.placeOfLine(span), text: text)
-    }
     let spans = [finding.span] + finding.related.map(\.span)
     let placeholders = index.placeholders(at: spans)
     // A requirement that depends on placeholders needs no step besides replacing them.
     let placeholderRules = [Catalog.placeholder.name, Catalog.unprovenRequirement.name]
     if placeholderRules.contains(finding.rule), !placeholders.isEmpty {
-      let values = placeholders.uniqued(by: \.value)
-      if values.count > 1, values.allSatisfy({ $0.value == MadeUpValue(address: $0.value.text) }),
-        Set(values.map { report.files.placeOfLine($0.span) }).count == 1
-      {
-        let addresses = Words.listed(values.map(\.value.text))
-        return [task("replace \(addresses) with real addresses", at: values[0].span)]
-      }
-      return values.map { span, value in
-        let count = max(index.count(of: value), occurrences(ofHost: value, in: span.file))
-        return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
-      }
+      return tasks(replacing: placeholders.uniqued(by: \.value), index: index)
     }
+
     if let obstacle, obstacle != .suggestion, let fix = finding.fixes.first {
       return [task("\(fix.title) (skipped: \(obstacle.text))", at: finding.span)]
     }
+
     let remedy = (finding.help ?? finding.fixes.first?.title).map { "; \($0)" } ?? ""
     return [task(finding.message + remedy, at: finding.span)]
+  }
+
+  /// Returns a task for each placeholder, or a single task if all are addresses on one line.
+  private func tasks(
+    replacing placeholders: [PlaceholderIndex.Placeholder], index: PlaceholderIndex
+  ) -> [FixText.Task] {
+    lazy var areAddresses = placeholders.allSatisfy {
+      $0.value == MadeUpValue(address: $0.value.text)
+    }
+    lazy var lines = Set(placeholders.map { report.files.placeOfLine($0.span) })
+    if placeholders.count > 1, areAddresses, lines.count == 1 {
+      let addresses = Words.listed(placeholders.map(\.value.text))
+      return [task("replace \(addresses) with real addresses", at: placeholders[0].span)]
+    }
+
+    return placeholders.map { span, value in
+      let count = max(index.count(of: value), occurrences(ofHost: value, in: span.file))
+      return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
+    }
+  }
+
+  private func task(_ text: String, at span: Span) -> FixText.Task {
+    FixText.Task(place: report.files.placeOfLine(span), text: text)
   }
 }

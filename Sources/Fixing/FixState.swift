@@ -23,14 +23,18 @@ struct FixState {
     self.options = options
     self.texts = texts
     self.reading = reading ?? Reading.read(list.with(texts), options: options, texts: texts)
+
     // An old baseline is matched by the former names in the summaries.
     let detail: Checking.Detail = options.baseline == nil ? .findings : .complete
     report = Checking.report(of: self.reading, options: options, detail: detail)
     reasonsNotToEdit = self.reading.reasonsNotToEdit
-    files = Dictionary(self.reading.files.filter { $0.origin == nil }.map { ($0.path, $0) }) { $1 }
+
+    // A file with an origin was rendered from a template.
+    let editableFiles = self.reading.files.filter { $0.origin == nil }
+    files = Dictionary(editableFiles.map { ($0.path, $0) }) { _, last in last }
   }
 
-  /// The findings, if they are the ones that `check` reports. It would also use the configured baseline.
+  /// The findings, or `nil` if `check` would use other options, such as the configured baseline.
   var findingsOfCheck: [Finding]? {
     options == reading.options.withConfiguredBaseline ? report.findings : nil
   }

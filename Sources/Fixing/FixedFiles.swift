@@ -23,7 +23,8 @@ package enum FixedFiles {
     return System.reasonNotToWrite(real).map { "the file \($0)" } ?? encodingRefusal(of: real)
   }
 
-  /// Returns the refusal for a command that writes its edits. Standard input goes to standard output.
+  /// Returns a function that gives the reason why a path must not be written, and caches its results.
+  /// Standard input is always allowed, because its fixed text goes to standard output.
   package static func refusal(for list: InputList, standardInput: String?) -> (String) -> String? {
     let sources = list.sources
     var known: [String: String?] = [:]
@@ -46,9 +47,12 @@ package enum FixedFiles {
   /// Returns a reason if the file was converted when it was read, so that edits do not match its bytes.
   package static func encodingRefusal(of path: String) -> String? {
     guard System.kind(of: path) == .file,
-      let bytes = try? System.read(path, limit: SyntaxLimits.fileBytes),
-      bytes.prefix(4).contains(0) || bytes.first ?? 0 >= 0xFE
+      let bytes = try? System.read(path, limit: SyntaxLimits.fileBytes)
     else { return nil }
+
+    // UTF-16 and UTF-32 start with a byte order mark, or pad an ASCII character with zeros.
+    let hasWideByteOrderMark = bytes.first == 0xFE || bytes.first == 0xFF
+    guard hasWideByteOrderMark || bytes.prefix(4).contains(0) else { return nil }
     return "the file is not UTF-8; convert it first"
   }
 

@@ -10,10 +10,11 @@ enum IgnoreComments {
   /// Returns one comment for each statement in which a finding starts.
   static func proposals(for report: CheckReport, of reading: Reading, reason: String) -> [Proposal]
   {
-    let readers = clustersByFile(in: reading)
-    let naming = Set(reading.parts.filter { $0.format == .haplan }.compactMap(\.name?.span.file))
-    let byFile = Dictionary(
-      grouping: report.findings, by: \.span.file)
+    let clusters = clustersByFile(in: reading)
+    let specs = reading.parts.filter { $0.format == .haplan }
+    let filesWithClusterName = Set(specs.compactMap(\.name?.span.file))
+
+    let byFile = Dictionary(grouping: report.findings, by: \.span.file)
     return byFile.sorted { $0.key < $1.key }.flatMap { id, findings -> [Proposal] in
       guard let file = report.files.file(id), allowsComments(file) else { return [] }
 
@@ -24,7 +25,7 @@ enum IgnoreComments {
       }
       return byLine.sorted { $0.key < $1.key }.compactMap { line, findings in
         let names = findings.map {
-          name(of: $0, among: readers[id] ?? [], isNamedInFile: naming.contains(id))
+          name(of: $0, among: clusters[id] ?? [], isNamedInFile: filesWithClusterName.contains(id))
         }
         return proposal(
           for: findings, names: names, above: lines.range(ofLine: line), in: file, reason: reason)
@@ -82,8 +83,9 @@ enum IgnoreComments {
 
   /// Returns a finding's rule with its subject, so that the comment hides no other risk.
   ///
-  /// The subject names the cluster if several `clusters` read the file, or if the file names it and so may get
-  /// another. Any other name depends on the paths of a run.
+  /// The subject includes the cluster if several `clusters` read the file, or if the file states the
+  /// cluster's name and may later describe a second cluster. Otherwise the name is omitted, because it
+  /// depends on the paths that haplan was given.
   private static func name(of finding: Finding, among clusters: [ClusterName], isNamedInFile: Bool)
     -> String
   {

@@ -15,28 +15,43 @@ package struct ImprovedSpec {
   package init(_ report: ImproveReport, of reading: Reading, options: Options) {
     let converted = Converting(reading)
     for entry in report.clusters {
-      var builder = SpecBuilder(entry.assessment.cluster)
-      if case .change(let improvement, let best, _) = entry.answer {
-        let madeUp = improvement.madeUpHosts(of: best) + improvement.madeUpValues(of: best)
-        builder = SpecBuilder(best.cluster)
-        builder.madeUp += madeUp
-        notices += madeUp.map(\.instruction)
-        if best.cluster.sharedEndpoint?.needsBalancer == true {
-          notices.append("the spec has kube-vip; keepalived also works")
-        }
-      }
+      let improved = Self.improvedSpec(of: entry)
       let dropped = converted.droppedFacts(of: entry.assessment.cluster)
-      let spec = SpecInput(Array((dropped.comments + builder.yaml).utf8), like: options)
-      let fixed = Fixer.fix(spec.list, options: spec.options, way: .fix(unsafe: false)) { _ in nil }
-      let errors = fixed.report.findings.filter { $0.severity == .error }.map(\.rule).uniqued
-      notices +=
-        dropped.notices
-        + errors.map {
-          "\(entry.name): the spec still has error[\($0)]; run `haplan check` on it for the fix"
-        }
-      bytes +=
-        (bytes.isEmpty ? [] : Array("---\n".utf8))
-        + (fixed.changes.first?.after ?? spec.list.files[0].bytes)
+      notices += improved.notices + dropped.notices
+      appendFixed(dropped.comments + improved.yaml, clusterName: entry.name, options: options)
     }
+  }
+
+  /// Returns a cluster's spec with the recommended topology, and a notice for each made-up value.
+  private static func improvedSpec(of entry: ImproveReport.Entry) -> (
+    yaml: String, notices: [String]
+  ) {
+    guard case .change(let improvement, let best, _) = entry.answer else {
+      return (SpecBuilder(entry.assessment.cluster).yaml, [])
+    }
+
+    let madeUp = improvement.madeUpHosts(of: best) + improvement.madeUpValues(of: best)
+    var builder = SpecBuilder(best.cluster)
+    builder.madeUp += madeUp
+
+    var notices = madeUp.map(\.instruction)
+    if best.cluster.sharedEndpoint?.needsBalancer == true {
+      notices.append("the spec has kube-vip; keepalived also works")
+    }
+    return (builder.yaml, notices)
+  }
+
+  /// Appends a spec with its safe fixes applied, and a notice for each error that remains.
+  private mutating func appendFixed(_ yaml: String, clusterName: String, options: Options) {
+    let spec = SpecInput(Array(yaml.utf8), like: options)
+    let fixed = Fixer.fix(spec.list, options: spec.options, way: .fix(unsafe: false)) { _ in nil }
+
+    let failedRules = fixed.report.findings.filter { $0.severity == .error }.map(\.rule).uniqued
+    notices += failedRules.map { rule in
+      "\(clusterName): the spec still has error[\(rule)]; run `haplan check` on it for the fix"
+    }
+
+    if !bytes.isEmpty { bytes += "---\n".utf8 }
+    bytes += fixed.changes.first?.after ?? spec.list.files[0].bytes
   }
 }

@@ -13,14 +13,14 @@ struct RuleFixes {
   private var accepted: AcceptedFindings?
 
   init(_ way: Fixer.Action, original: FixState) {
-    func labels(_ safety: Fix.Safety) -> [[String]] {
+    func keys(ofFixesThatAre safety: Fix.Safety) -> [[String]] {
       original.report.findings.flatMap { finding in
-        finding.fixes.filter { $0.safety == safety }.map { Self.label(finding, $0, original) }
+        finding.fixes.filter { $0.safety == safety }.map { Self.key(finding, $0, original) }
       }
     }
     self.way = way
     // The same fix may be safe in another place in the file.
-    labeledUnsafe = Set(labels(.unsafe)).subtracting(labels(.safe))
+    labeledUnsafe = Set(keys(ofFixesThatAre: .unsafe)).subtracting(keys(ofFixesThatAre: .safe))
     if case .accept(_, let selected) = way {
       accepted = AcceptedFindings(selecting: selected, in: original)
     }
@@ -34,13 +34,16 @@ struct RuleFixes {
       return IgnoreComments.proposals(for: report, of: state.reading, reason: reason)
     }
 
-    let found = state.report.findings.compactMap { finding in
+    let fixable = state.report.findings.compactMap { finding in
       fix(of: finding, state).map { (finding: finding, fix: $0) }
     }
-    return Severity.allCases.reversed().flatMap { severity in
-      let own = found.filter { $0.finding.severity == severity }
-      return own.filter { $0.fix.safety == .safe } + own.filter { $0.fix.safety != .safe }
-    }.map { Proposal(resolving: [$0], by: $1, in: state.path($0.span.file)) }
+    let ordered = Severity.allCases.reversed().flatMap { severity in
+      let group = fixable.filter { $0.finding.severity == severity }
+      return group.filter { $0.fix.safety == .safe } + group.filter { $0.fix.safety != .safe }
+    }
+    return ordered.map { finding, fix in
+      Proposal(resolving: [finding], by: fix, in: state.path(finding.span.file))
+    }
   }
 
   /// Returns whether an error or a warning has no fix but an unsafe one.
@@ -53,34 +56,45 @@ struct RuleFixes {
     in state: FixState, refusal: (String) -> String?, obstacle: (Proposal) -> FixResult.Obstacle
   ) -> [FixResult.Entry] {
     state.report.findings.compactMap { finding in
-      let path = state.path(finding.span.file)
-      if let accepted {
-        if accepted.isAboutStoppedCluster(finding) {
-          let obstacle = FixResult.Obstacle.canceled(
-            "the cluster is down with this config; fix that first")
-          return entry(for: finding, IgnoreComments.fix([]), obstacle: obstacle, in: state)
-        }
-        guard accepted.contains(finding) else { return nil }
+      guard let accepted else { return skippedFix(of: finding, in: state, obstacle: obstacle) }
 
-        // Only part of a filtered dump is in memory, so it cannot be written back.
-        let isFiltered = state.reading.file(finding.span.file)?.sourceMap != nil
-        let reason = refusal(path) ?? (isFiltered ? "the file is too large to edit" : nil)
-        return entry(
-          for: finding, IgnoreComments.fix([]),
-          obstacle: reason.map { .refused($0) }
-            ?? .canceled("a comment cannot be added here; use --write-baseline instead"),
-          in: state)
-      }
-      if let fix = fix(of: finding, state) {
-        let proposal = Proposal(resolving: [finding], by: fix, in: path)
-        return entry(for: finding, fix, obstacle: obstacle(proposal), in: state)
-      }
-      return finding.fixes.first.map { fix in
-        let isUnsafe = isUnsafe(finding, fix, state)
-        return entry(
-          for: finding, fix, obstacle: isUnsafe ? .unsafe(finding.fixRisk) : .suggestion, in: state)
-      }
+      let reason = obstacleToComment(on: finding, accepted: accepted, in: state, refusal: refusal)
+      guard let reason else { return nil }
+      return entry(for: finding, IgnoreComments.fix([]), obstacle: reason, in: state)
     }
+  }
+
+  /// Returns the entry that explains why a finding was not fixed, or `nil` if it has no fix.
+  private func skippedFix(
+    of finding: Finding, in state: FixState, obstacle: (Proposal) -> FixResult.Obstacle
+  ) -> FixResult.Entry? {
+    if let allowedFix = fix(of: finding, state) {
+      let path = state.path(finding.span.file)
+      let proposal = Proposal(resolving: [finding], by: allowedFix, in: path)
+      return entry(for: finding, allowedFix, obstacle: obstacle(proposal), in: state)
+    }
+
+    guard let firstFix = finding.fixes.first else { return nil }
+    let reason: FixResult.Obstacle =
+      isUnsafe(finding, firstFix, state) ? .unsafe(finding.fixRisk) : .suggestion
+    return entry(for: finding, firstFix, obstacle: reason, in: state)
+  }
+
+  /// Returns the reason why a finding got no suppression comment, or `nil` if none was requested.
+  private func obstacleToComment(
+    on finding: Finding, accepted: AcceptedFindings, in state: FixState,
+    refusal: (String) -> String?
+  ) -> FixResult.Obstacle? {
+    if accepted.isAboutStoppedCluster(finding) {
+      return .canceled("the cluster is down with this config; fix that first")
+    }
+    guard accepted.contains(finding) else { return nil }
+    if let reason = refusal(state.path(finding.span.file)) { return .refused(reason) }
+
+    // Only part of a filtered dump is in memory, so it cannot be written back.
+    let isFiltered = state.reading.file(finding.span.file)?.sourceMap != nil
+    if isFiltered { return .refused("the file is too large to edit") }
+    return .canceled("a comment cannot be added here; use --write-baseline instead")
   }
 
   /// Returns the first fix of a finding that may be applied.
@@ -90,15 +104,17 @@ struct RuleFixes {
     case .accept: return nil
     case .fix(let unsafe), .improve(_, let unsafe): allowsUnsafe = unsafe
     }
-    return finding.fixes.first {
-      !$0.edits.isEmpty && $0.safety != .suggestion
-        && (allowsUnsafe || !isUnsafe(finding, $0, state))
+
+    return finding.fixes.first { fix in
+      guard !fix.edits.isEmpty, fix.safety != .suggestion else { return false }
+      return allowsUnsafe || !isUnsafe(finding, fix, state)
     }
   }
 
+  /// Returns whether a fix needs `--unsafe-fixes` in this run.
   private func isUnsafe(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState) -> Bool {
-    !isDesignChange(finding)
-      && (fix.safety == .unsafe || labeledUnsafe.contains(Self.label(finding, fix, state)))
+    if isDesignChange(finding) { return false }
+    return fix.safety == .unsafe || labeledUnsafe.contains(Self.key(finding, fix, state))
   }
 
   /// Returns whether a finding's fix is the kind of change that the user runs `improve` for.
@@ -107,7 +123,8 @@ struct RuleFixes {
     return finding.listsMembersInSpec || finding.rule == Catalog.unmetRequirement.name
   }
 
-  private static func label(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState)
+  /// Returns the key that identifies a fix after edits have moved it.
+  private static func key(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState)
     -> [String]
   {
     [finding.rule, state.path(finding.span.file), fix.title]
