@@ -5,77 +5,31 @@ import Testing
 
 /// Structural rules that the source tree must follow.
 @Suite struct ArchitectureTests {
-  /// The modules that each module may import. Dependencies point only to lower layers.
-  static let arrows: [String: Set<String>] = [
-    "Syntax": ["CLibYAML", "FoundationEssentials", "Foundation"],
-    "SystemCalls": ["Syntax", "CSystem", "Synchronization"],
-    "ClusterModel": ["Syntax"],
-    "FormatSupport": ["ClusterModel", "Syntax"],
-    "ComponentFormats": ["FormatSupport", "ClusterModel", "Syntax"],
-    "LoadBalancerFormats": ["FormatSupport", "ClusterModel", "Syntax"],
-    "InstallerFormats": [
-      "LoadBalancerFormats", "ComponentFormats", "FormatSupport", "ClusterModel", "Syntax",
-    ],
-    "CommandFormats": [
-      "InstallerFormats", "ComponentFormats", "FormatSupport", "ClusterModel", "Syntax",
-    ],
-    "ProvisioningFormats": [
-      "CommandFormats", "InstallerFormats", "ComponentFormats", "FormatSupport", "ClusterModel",
-      "Syntax",
-    ],
-    "ClusterStateFormats": [
-      "CommandFormats", "InstallerFormats", "ComponentFormats", "FormatSupport", "ClusterModel",
-      "Syntax", "SwiftASN1",
-    ],
-    "HaplanFormats": [
-      "ClusterStateFormats", "ProvisioningFormats", "ComponentFormats", "FormatSupport",
-      "ClusterModel", "Syntax",
-    ],
-    "ClusterFormats": [
-      "HaplanFormats", "ClusterStateFormats", "ProvisioningFormats", "CommandFormats",
-      "InstallerFormats", "LoadBalancerFormats", "ComponentFormats", "FormatSupport",
-      "ClusterModel", "Syntax",
-    ],
-    "ClusterAssembly": ["ClusterModel", "Syntax"],
-    "Reliability": [],
-    "FaultTolerance": ["Reliability", "ClusterModel", "Syntax", "Synchronization"],
-    "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
-    "Reporting": ["Rules", "FaultTolerance", "Reliability", "ClusterModel", "Syntax"],
-    "Migrating": ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"],
-    "Settings": ["Rules", "HaplanFormats", "ClusterModel", "SystemCalls", "Syntax"],
-    "Discovery": [
-      "Settings", "ClusterAssembly", "ClusterFormats", "HaplanFormats", "ClusterStateFormats",
-      "CommandFormats", "InstallerFormats", "FormatSupport", "ClusterModel", "SystemCalls",
-      "Syntax",
-    ],
-    "HaplanKit": [
-      "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
-      "ClusterFormats", "HaplanFormats", "ClusterStateFormats", "ProvisioningFormats",
-      "InstallerFormats", "LoadBalancerFormats", "FormatSupport", "ClusterModel", "SystemCalls",
-      "Syntax",
-    ],
-    "Planning": [
-      "HaplanKit", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
-      "ClusterFormats", "HaplanFormats", "FormatSupport", "ClusterModel", "Syntax",
-    ],
-    "Fixing": [
-      "HaplanKit", "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance",
-      "ClusterFormats", "ProvisioningFormats", "FormatSupport", "ClusterModel", "SystemCalls",
-      "Syntax",
-    ],
-    "Documentation": [
-      "Planning", "HaplanKit", "Settings", "Migrating", "Reporting", "Rules", "FaultTolerance",
-      "HaplanFormats", "ClusterStateFormats", "FormatSupport", "ClusterModel", "Syntax",
-    ],
-    "LanguageService": [
-      "Documentation", "Fixing", "Planning", "HaplanKit", "Discovery", "Settings", "Reporting",
-      "Rules", "FaultTolerance", "HaplanFormats", "ClusterModel", "SystemCalls", "Syntax",
-    ],
-    "haplan": [
-      "LanguageService", "Documentation", "Fixing", "Planning", "HaplanKit", "Discovery",
-      "Settings", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterModel",
-      "SystemCalls", "Syntax", "ArgumentParser",
-    ],
+  /// The direct dependencies of each module in Package.swift. SwiftPM rejects a cycle among them, but
+  /// lets a file import an indirect dependency.
+  static let arrows: [String: Set<String>] = {
+    let manifest = fixture {
+      try String(contentsOf: Haplan.root.appending(path: "Package.swift"), encoding: .utf8)
+    }
+    let declaration =
+      #/
+      (?: module\( | executableTarget\( \s* name: ) \s* "(?<name> \w+ )"
+      (?: , \s* (?: dependencies: \s* )? \[ (?<dependencies> [^\]]* ) \] )?
+      /#
+
+    var arrows: [String: Set<String>] = [:]
+    for module in manifest.matches(of: declaration) {
+      let names = (module.dependencies ?? "").matches(of: /"(\w+)"/).map { String($0.1) }
+      arrows[String(module.name)] = Set(names)
+    }
+    return arrows
+  }()
+
+  /// The libraries of the toolchain that each module may import.
+  static let libraries: [String: Set<String>] = [
+    "Syntax": ["FoundationEssentials", "Foundation"],
+    "SystemCalls": ["Synchronization"],
+    "FaultTolerance": ["Synchronization"],
   ]
 
   /// The platform C libraries, which only some modules may import.
@@ -85,13 +39,14 @@ import Testing
   @Test func `every source file is found`() {
     #expect(Sources.all.count > 100)
     #expect(Set(Sources.all.map(\.target)) == Set(Self.arrows.keys))
-    #expect(Sources.all.contains { $0.imports.contains("CLibYAML") })
+    #expect(Sources.all.contains { $0.target == "Syntax" && $0.imports.contains("CLibYAML") })
   }
 
   @Test func `imports follow the allowed dependencies`() {
     for file in Sources.all {
       let platforms = Self.callers.contains(file.target) ? Self.platforms : []
-      let allowed = (Self.arrows[file.target] ?? []).union(platforms)
+      let libraries = Self.libraries[file.target] ?? []
+      let allowed = (Self.arrows[file.target] ?? []).union(libraries).union(platforms)
       for module in file.imports {
         #expect(allowed.contains(module), "\(file.path) imports \(module)")
       }
@@ -99,16 +54,10 @@ import Testing
   }
 
   @Test func `only Base64 imports Foundation`() {
-    let importers = Sources.all.filter { $0.imports.contains { $0.hasPrefix("Foundation") } }
-    #expect(importers.count == 1 && importers.allSatisfy { $0.path.hasSuffix("/Base64.swift") })
-  }
-
-  @Test func `the dependencies have no cycle`() {
-    var left = Self.arrows
-    while let free = left.first(where: { $0.value.isDisjoint(with: left.keys) }) {
-      left[free.key] = nil
+    let importers = Sources.all.filter { file in
+      file.contains("Foundation") && file.imports.contains { $0.hasPrefix("Foundation") }
     }
-    #expect(left.isEmpty)
+    #expect(importers.count == 1 && importers.allSatisfy { $0.path.hasSuffix("/Base64.swift") })
   }
 
   @Test func `the diagram in the docs shows the same dependencies`() throws {
@@ -144,7 +93,7 @@ import Testing
   }
 
   @Test func `only the families of readers declare formats`() {
-    let declaring = Sources.all.filter { $0.lines.contains { $0.hasSuffix(": Format {") } }
+    let declaring = Sources.all.filter { $0.contains(": Format {\n") }
     let families = Self.arrows["ClusterFormats", default: []].filter { $0.hasSuffix("Formats") }
     #expect(Set(declaring.map(\.target)) == families)
   }
@@ -159,9 +108,9 @@ import Testing
   @Test func `the source has no explicit trap`() {
     let traps = ["fatalError(", "preconditionFailure(", "try!", " as! ", "unsafeBitCast"]
     for file in Sources.all {
-      for (index, line) in file.lines.enumerated() where !Self.isComment(line) {
-        for trap in traps where line.contains(trap) {
-          Issue.record("\(file.path):\(index + 1) has \(trap)")
+      for trap in traps where file.contains(trap) {
+        for (index, line) in file.lines.enumerated() where line.contains(trap) {
+          #expect(Self.isComment(line), "\(file.path):\(index + 1) has \(trap)")
         }
       }
     }
@@ -170,7 +119,7 @@ import Testing
   /// The number may be only an upper bound, so other code asks a `FailureTolerance`.
   @Test func `only the serializers read a raw tolerance`() {
     let readers = Sources.all.filter { file in
-      file.lines.contains { $0.contains(".guaranteed") || $0.contains(".isUpperBound") }
+      file.contains(".guaranteed") || file.contains(".isUpperBound")
     }
     let owners = ["ToleranceRow", "AssessmentTolerance"]
     let serializers = ["TableCSV", "TableFacts", "TableJSON"]
@@ -197,7 +146,7 @@ import Testing
 
     let call = /HostName\.(key|label|shortName)\b/
     let readers = Sources.all.filter { file in
-      file.lines.contains { $0.contains("HostName.") && !Self.isComment($0) && $0.contains(call) }
+      file.lines(containing: "HostName.").contains { !Self.isComment($0) && $0.contains(call) }
     }
     let names = readers.compactMap { $0.path.split(separator: "/").last.map(String.init) }
     #expect(
@@ -209,9 +158,8 @@ import Testing
 
   /// A lazy `compactMap` calls its closure twice for an element, and traps if the results differ.
   @Test func `no lazy sequence uses compactMap`() {
-    for file in Sources.all {
+    for file in Sources.all where file.contains(".lazy") && file.contains(".compactMap") {
       let code = file.lines.filter { !Self.isComment($0) }.joined(separator: "\n")
-      guard code.contains("lazy") else { continue }
       #expect(
         !code.contains(/\.lazy(\s*\.(map|filter|flatMap) \{[^{}]*\})*\s*\.compactMap/),
         "\(file.path) should use firstResult")
@@ -226,7 +174,8 @@ import Testing
       """.split(separator: " ")
     let stringExtension = /extension (String|Substring|StringProtocol)\b/
     let member = /^  (\w+ )*(func|var) (\w+)/
-    for file in Sources.all {
+    for file in Sources.all
+    where file.contains("extension String") || file.contains("extension Substring") {
       var isInExtension = false
       for line in file.lines where !line.isEmpty {
         if !line.hasPrefix(" ") {
@@ -240,7 +189,7 @@ import Testing
 
   /// Initializers, stored properties without a default, and protocol witnesses are exempt, because
   /// their properties, type or protocol document them.
-  @Test(.slow) func `package declarations have doc comments`() throws {
+  @Test func `package declarations have doc comments`() throws {
     let exemptions = try [
       #"init.*"#, #"(private\(set\) )?(let|var) \w+:[^{]*"#, #"(let|var) \w+ = [^{]*"#,
       #"static func (==|<) .*"#, #"static let (name|about|signature|traits)\b.*"#,
@@ -260,15 +209,15 @@ import Testing
     }
   }
 
-  private static func isExported(_ line: Substring) -> Bool {
+  private static func isExported(_ line: String) -> Bool {
     ["package ", "public "].contains { access in
       trimmed(line).hasPrefix(access) && !trimmed(line).hasPrefix(access + "import")
     }
   }
 
-  private static func isComment(_ line: Substring) -> Bool { trimmed(line).hasPrefix("//") }
+  private static func isComment(_ line: String) -> Bool { trimmed(line).hasPrefix("//") }
 
-  private static func isAttribute(_ line: Substring) -> Bool { trimmed(line).hasPrefix("@") }
+  private static func isAttribute(_ line: String) -> Bool { trimmed(line).hasPrefix("@") }
 
-  private static func trimmed(_ line: Substring) -> Substring { line.drop { $0 == " " } }
+  private static func trimmed(_ line: String) -> Substring { line.drop { $0 == " " } }
 }

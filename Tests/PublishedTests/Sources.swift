@@ -1,20 +1,29 @@
+import CommandTestSupport
 import Foundation
 import TestSupport
 
 /// haplan's own source files.
-package enum Sources {
-  package struct File: Sendable {
+enum Sources {
+  struct File: Sendable {
     /// The slash-separated path relative to `Sources`.
-    package let path: String
-    package let lines: [Substring]
+    let path: String
+    let text: String
+    let lines: [String]
+
+    /// Returns whether the file has this text. `strstr` keeps a search of all files quick.
+    func contains(_ part: String) -> Bool { strstr(text, part) != nil }
+
+    /// Returns the lines that have this text.
+    func lines(containing part: String) -> [String] {
+      contains(part) ? lines.filter { strstr($0, part) != nil } : []
+    }
 
     /// The target name, which is the first path component.
-    package var target: String { path.split(separator: "/").first.map(String.init) ?? "" }
+    var target: String { path.split(separator: "/").first.map(String.init) ?? "" }
 
     /// The imported modules, regardless of access level and compilation conditions.
-    package var imports: [String] {
-      lines.compactMap { line in
-        guard line.contains("import ") else { return nil }
+    var imports: [String] {
+      lines(containing: "import ").compactMap { line in
         let words = line.split(separator: " ")
         guard let index = words.firstIndex(of: "import"), index + 1 < words.count else {
           return nil
@@ -27,14 +36,14 @@ package enum Sources {
     private static let access: Set<Substring> = ["package", "internal", "private", "fileprivate"]
   }
 
-  package static let all: [File] = {
+  static let all: [File] = {
     let top = Haplan.root.appendingPathComponent("Sources")
     let names = FileManager.default.enumerator(atPath: top.path)?.allObjects as? [String] ?? []
     return names.filter { $0.hasSuffix(".swift") }.sorted().map { name in
       let text = fixture {
         try String(contentsOf: top.appendingPathComponent(name), encoding: .utf8)
       }
-      return File(path: name, lines: text.split(separator: "\n", omittingEmptySubsequences: false))
+      return File(path: name, text: text, lines: text.components(separatedBy: "\n"))
     }
   }()
 }
