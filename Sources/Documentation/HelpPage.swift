@@ -182,9 +182,10 @@ package struct HelpPage {
   /// The command's own text. Indented lines keep their layout, and the others are paragraphs.
   private var discussion: [String] {
     guard let text = command?["discussion"]?.text, !text.isEmpty else { return [] }
-    return text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { line in
-      line.isEmpty
-        ? [""] : line.hasPrefix(" ") ? literal(String(line)) : terminal.paragraph(String(line))
+    return text.split(separator: "\n", omittingEmptySubsequences: false).flatMap {
+      line -> [String] in
+      if line.isEmpty { return [""] }
+      return line.hasPrefix(" ") ? literal(String(line)) : terminal.paragraph(String(line))
     }
   }
 

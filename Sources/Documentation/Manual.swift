@@ -23,7 +23,7 @@ package enum Manual {
         break
       }
       guard let about = Catalog.rule(named: name)?.about else { return nil }
-      lines = rule(about)
+      lines = RulePage(about: about).markdown
     }
     return lines.joined(separator: "\n") + "\n"
   }
@@ -36,13 +36,15 @@ package enum Manual {
       + (Schemas.shape(of: name).map { Reference($0, besides: spec).markdown } ?? [])
   }
 
-  private static func code(_ language: String, _ text: String) -> [String] {
+  /// Returns the lines of a fenced code block.
+  static func code(_ language: String, _ text: String) -> [String] {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     while lines.last?.isEmpty == true { lines.removeLast() }
     return ["```\(language)"] + lines + ["```"]
   }
 
-  private static func wrapped(_ text: String) -> String { Explanation.wrap(text, width: 100) }
+  /// Wraps a paragraph to the width of the generated pages.
+  static func wrapped(_ text: String) -> String { Explanation.wrap(text, width: 100) }
 
   // MARK: Input documents
 
@@ -254,33 +256,5 @@ package enum Manual {
       + Topics.all.filter { !topicsWithGuides.contains($0.name) }.flatMap { topic in
         ["", "## \(topic.name)", ""] + code("text", topic.text)
       }
-  }
-
-  // MARK: Rules
-
-  private static func rule(_ about: RuleMetadata) -> [String] {
-    var lines = [
-      "# \(about.name)", "", about.summary, "", wrapped(about.rationale), "", "## What to do", "",
-      wrapped(about.remedy), "", "## Severity", "", "| case | lab | standard | prod |",
-      "|---|---|---|---|",
-    ]
-    lines += about.grades.map { grade in
-      let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "off" }
-      return
-        "| \(grade.when.isEmpty ? "always" : grade.when) | \(levels.joined(separator: " | ")) |"
-    }
-    let titles: [(String, RuleMetadata.Example.Verdict)] = [
-      ("Example with a finding", .bad), ("Example without a finding", .good),
-    ]
-    for (title, verdict) in titles {
-      guard let example = about.examples.first(where: { $0.verdict == verdict }) else { continue }
-      lines += ["", "## \(title)", "", "`\(example.fileName)`:", ""]
-      lines += code("", Explanation.removingMarkers(example.text))
-      if verdict == .bad, let fixed = example.fixed {
-        lines += ["", "After the fix:", ""] + code("", Explanation.removingMarkers(fixed))
-      }
-    }
-    lines += ["", "## Sources", ""] + about.sources.map { "- \($0)" }
-    return lines + ["", "[All rules](../rules.md)"]
   }
 }
