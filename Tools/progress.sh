@@ -43,6 +43,7 @@ swift_build() (
 
 # Copies Swift Testing's output without the tests that started, passed or were skipped, and reports
 # progress on standard error. Every other line is kept, so that no failure or crash can be hidden.
+# `swift test --quiet` would also drop those tests from the log, where the summary needs them.
 show_failures() {
   started=0
   # An unfinished "started" event. It spans several lines if an argument of the test does.

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Runs built tests in several processes. The caller sets `scratch` to the build directory, and `options` to
 # the options of the build.
+# Each shard uses `swift test`, because the test executables differ between build systems and platforms.
 # shellcheck disable=SC2154
 shards=()
 

@@ -21,6 +21,40 @@ import Testing
     #expect(Array(commands(in: try text(of: ".ci/run")).prefix(4)) == preamble + quickStart)
   }
 
+  /// Runs Tools/test-all as CI does, with shell commands as stand-ins for the linters and the build.
+  private func runAllTests(lint: String, build: String) throws -> Haplan.Result {
+    let directory = try TemporaryDirectory()
+    try directory.write("bin/install-needs", "#!/bin/sh\n")
+    try directory.write("bin/lint", "#!/bin/sh\n\(lint)\n")
+    try directory.write(
+      "bin/swift",
+      """
+      #!/bin/sh
+      case $* in
+        *--build-tests*) \(build) ;;
+        *--show-bin-path*) pwd ;;
+        *) echo '✔ Test run with 1 test in 1 suite passed after 0.001 seconds.' ;;
+      esac
+      """)
+
+    let script = """
+      chmod +x bin/* && mkdir -p .build/all && ln -s "$0/Tools" Tools &&
+        PATH="$PWD/bin:$PATH" HAPLAN_LINT=1 Tools/test-all
+      """
+    return try Haplan.shell(script, [Haplan.root.path], cwd: directory.url)
+  }
+
+  @Test(arguments: [true, false], [true, false])
+  func `the tests run only if the linters and the build pass`(lintPasses: Bool, buildPasses: Bool)
+    throws
+  {
+    let result = try runAllTests(lint: "\(lintPasses)", build: "\(buildPasses)")
+
+    let bothPass = lintPasses && buildPasses
+    #expect((result.status == 0) == bothPass, "\(result.stderr)")
+    #expect(result.stderr.contains("running the tests") == bothPass)
+  }
+
   /// Without a status function such as `cancelled()`, GitHub requires every job in `needs` to pass.
   @Test func `a release requires the Linux jobs to pass, but not the macOS job`() throws {
     let job = commands(in: try text(of: ".github/workflows/ci.yml")).drop { $0 != "publish:" }
