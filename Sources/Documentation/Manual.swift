@@ -31,7 +31,10 @@ package enum Manual {
   private static func schema(_ name: String) -> [String] {
     let spec = name == "cluster" ? nil : Schemas.shape(of: "cluster").map { Reference($0) }
     let shared =
-      spec == nil ? "" : " Mappings without a section are as in a [spec](cluster-spec.md)."
+      spec == nil
+      ? ""
+      : " If a mapping such as `requirements` has no section of its own below, it takes the same keys "
+        + "as in a [spec](cluster-spec.md)."
     return ["", "The values are examples, not defaults." + shared]
       + (Schemas.shape(of: name).map { Reference($0, besides: spec).markdown } ?? [])
   }
@@ -58,15 +61,16 @@ package enum Manual {
         """
         A spec describes one control plane. Write it by hand, start from `haplan init`, or generate \
         it from existing config with `haplan convert`. `haplan explain spec.etcd` documents a key in \
-        the terminal, and editors can validate a spec against the \
-        [JSON Schema](../schemas/cluster.schema.json). Keys that start with `x-` are ignored.
+        the terminal. `haplan init` also writes a [strict schema for your editor](installation.md#schema-only). \
+        The published [JSON Schema](../schemas/cluster.schema.json) catches typos only in a spec that has \
+        the header. Keys that start with `x-` are ignored.
         """), "",
       wrapped(
         """
         The header (`apiVersion`, `kind`, `metadata` and `spec`) is optional. Without it, put `name` \
         and the keys of `spec` at the top level, including `controlPlane`, `etcd` or `sources`. A valid \
         key means the same either way. With the header, any other key is an error. Without it, haplan \
-        [corrects slips](descriptions.md#slips-in-a-spec) and reads the remaining keys as a \
+        [corrects likely typos](descriptions.md#slips-in-a-spec) and reads the remaining keys as a \
         [description](descriptions.md), which is a cluster in your own words.
         """), "", "## Examples",
     ] + forms + [

@@ -15,7 +15,8 @@ struct RequirementUnproven: Rule {
       A requirement that was not verified must not look like one that is met. For example, two \
       load balancers without a zone may both be in the same zone, and an endpoint that nothing is \
       known to serve may be one machine. A guess, a placeholder or a value that a fix made up proves nothing until you \
-      confirm it. A documented default or a pessimistic assumption does.
+      confirm it. A documented default, such as stacked etcd, needs no confirmation. Neither does an \
+      assumption that can only understate the fault tolerance.
       """,
     remedy: "Provide the fact that the finding names.",
     sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
