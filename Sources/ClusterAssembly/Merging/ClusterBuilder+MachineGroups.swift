@@ -39,7 +39,7 @@ extension ClusterBuilder {
       byName[first.name.value] = nil
       missingFacts.append(
         MissingFact(
-          about: "node:\(first.name.value)", fact: "zone",
+          about: "node:\(first.name.value)", topic: .failureDomains,
           message: "which definition of \(first.kind) \(first.name.value) is applied",
           span: other.span))
     }

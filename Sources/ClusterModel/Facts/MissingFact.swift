@@ -2,7 +2,8 @@ public import Syntax
 
 /// A fact that the input does not provide, and the consequence. Reports list it under `unknown`.
 public struct MissingFact: Sendable, Hashable {
-  /// The missing facts that commands treat specially. Each raw value is the fact's name in JSON.
+  /// The missing facts that commands treat specially. Each raw value is the fact's name in JSON, unless
+  /// the fact is named after a key of the input.
   public enum Topic: String, Sendable {
     case nodeCount = "count"
     case members
@@ -32,6 +33,12 @@ public struct MissingFact: Sendable, Hashable {
     case webhook
     /// Which of two values a leader election flag gets.
     case repeatedFlag = "repeated-flag"
+    /// The zones, or other failure domains, that the input sets in a way that haplan cannot resolve.
+    case failureDomains = "zone"
+    /// The release of a distribution, such as Talos or RKE2.
+    case distributionVersion = "distribution-version"
+    /// Whether the VIP leaves a node whose API server has stopped.
+    case vipRelease = "vip-release"
   }
 
   /// The way to let another tool evaluate its own input.
@@ -56,10 +63,14 @@ public struct MissingFact: Sendable, Hashable {
   /// The remedy, if the input has the fact in a form that haplan does not evaluate.
   public var evaluation: Evaluation?
 
-  public init(about: String, fact: String, message: String, span: Span, file: String? = nil) {
+  /// Creates a fact with its own name. Without `topic`, it has one only if the name is exactly a topic's.
+  public init(
+    about: String, fact: String, topic: Topic? = nil, message: String, span: Span,
+    file: String? = nil
+  ) {
     self.about = about
     self.fact = fact
-    topic = Topic(rawValue: fact)
+    self.topic = topic ?? Topic(rawValue: fact)
     self.message = message
     self.span = span
     self.file = file
@@ -75,10 +86,13 @@ public struct MissingFact: Sendable, Hashable {
     self.evaluation = evaluation
   }
 
-  /// Whether the fact is a key that sets failure domains.
-  public var isAboutDomains: Bool {
-    ["zone", "failureDomain", "domains"].contains(where: fact.hasSubstring)
+  /// Creates the fact that the input on a topic is not evaluated.
+  public init(unevaluated topic: Topic, _ message: String, at span: Span, evaluation: Evaluation) {
+    self.init(unevaluated: topic.rawValue, message, at: span, evaluation: evaluation)
   }
+
+  /// Whether the fact is about the machines' failure domains.
+  public var isAboutDomains: Bool { topic == .failureDomains }
 }
 
 extension Cluster {
@@ -90,13 +104,18 @@ extension Cluster {
   /// The parts of the input that haplan did not evaluate, and that nothing else has made up for.
   public var unevaluated: [MissingFact] {
     missingFacts.filter { fact in
-      fact.evaluation != nil && !(fact.topic == .nodeCount && isControlPlaneComplete)
-        && !(fact.isAboutDomains && controlPlaneNodes.allSatisfy { !$0.domains.isEmpty })
+      guard fact.evaluation != nil else { return false }
+
+      switch fact.topic {
+      case .nodeCount: return !isControlPlaneComplete
+      case .failureDomains: return controlPlaneNodes.contains(where: \.domains.isEmpty)
+      default: return true
+      }
     }
   }
 
   /// Returns whether the input lacks a fact on this topic.
-  public func lacks(_ topic: MissingFact.Topic) -> Bool {
+  public func hasMissingFact(on topic: MissingFact.Topic) -> Bool {
     missingFacts.contains { $0.topic == topic }
   }
 }

@@ -111,7 +111,7 @@ extension Cluster {
         ? kubeadmAnchor : stated.kubeadmTemplateWithoutEndpoint,
       // kubeadm does not read the endpoint in .haplan.yaml.
       endpoint == nil || endpoint == stated.declaration?.endpoint,
-      apiServers.count >= 2, !stated.isEndpointShared, !lacks(.endpoint),
+      apiServers.count >= 2, !stated.isEndpointShared, !hasMissingFact(on: .endpoint),
       !conflicts.contains(where: { $0.fact == MissingFact.Topic.endpoint.rawValue })
     else { return nil }
     // Before 1.12, kubeadm could not join control-plane nodes; each was initialized separately.

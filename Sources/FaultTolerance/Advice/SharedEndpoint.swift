@@ -19,7 +19,8 @@ package struct SharedEndpoint: Sendable {
 extension Cluster {
   /// Whether kubeadm has no endpoint, so that no other control-plane node can join the first.
   package var isKubeadmWithoutEndpoint: Bool {
-    endpoint == nil && apiServers.count == 1 && formats.contains(.kubeadm) && !lacks(.endpoint)
+    endpoint == nil && apiServers.count == 1 && formats.contains(.kubeadm)
+      && !hasMissingFact(on: .endpoint)
       || configWithoutEndpoint != nil
   }
 

@@ -152,7 +152,7 @@ extension Assessment {
 
   private var missingVIPReleaseFact: MissingFact? {
     guard model.isVIPReleaseUnknown else { return nil }
-    return gap("vip-release", SystemModel.vipMayStayReason, at: entryPoint.balancers.first?.span)
+    return gap(.vipRelease, SystemModel.vipMayStayReason, at: entryPoint.balancers.first?.span)
   }
 
   private var missingVersionFact: MissingFact? {

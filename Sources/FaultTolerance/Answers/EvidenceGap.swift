@@ -109,9 +109,10 @@ extension EvidenceGap {
       return nil
     // These are about a machine or a control plane that is no part of this one.
     case .formerMember, .hostedControlPlane: return nil
-    case nil where fact.fact.hasSuffix("Version"): return nil
-    case nil where fact.isAboutDomains: reach = .domains
-    case .endpoint, .vip: reach = .clientAccess
+    // A release changes no tolerance.
+    case .distributionVersion: return nil
+    case .failureDomains: reach = .domains
+    case .endpoint, .vip, .vipRelease: reach = .clientAccess
     case .placement, .unknownMachine, .overlay, .webhook, .repeatedFlag, nil: reach = .topology
     }
     (reason, span) = (fact.message, fact.span)

@@ -105,7 +105,7 @@ extension Assessment {
       return isLocal ? .insideCluster : nil
     }
 
-    let mentionsEndpoint = cluster.endpoint != nil || cluster.lacks(.endpoint)
+    let mentionsEndpoint = cluster.endpoint != nil || cluster.hasMissingFact(on: .endpoint)
     let mentionsBalancers = !cluster.balancers.isEmpty || cluster.stated.balancersStatedAt != nil
     let isSpecOnly = cluster.formats == [.haplan]
     return isSpecOnly && !mentionsEndpoint && !mentionsBalancers ? .withoutClientAccess : nil

@@ -47,7 +47,7 @@ extension DrainQuery {
   /// Returns the typical topology, unless the machine of an etcd member would be a pure guess.
   private func typicalTopology(of assessment: Assessment) -> Assessment? {
     assessment.supposed.flatMap { supposed in
-      supposed.cluster.lacks(.unknownMachine)
+      supposed.cluster.hasMissingFact(on: .unknownMachine)
         ? nil : supposed
     }
   }

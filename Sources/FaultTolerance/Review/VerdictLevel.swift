@@ -32,7 +32,7 @@ extension Assessment {
     }
 
     let isProven =
-      !isDomainToleranceOpen && machines.proven != nil && !cluster.lacks(.repeatedFlag)
+      !isDomainToleranceOpen && machines.proven != nil && !cluster.hasMissingFact(on: .repeatedFlag)
       && unplacedDependencies.isEmpty && cluster.unevaluated.isEmpty
     return isProven ? .sound : .open
   }

@@ -108,7 +108,9 @@ extension FailureDomain {
 extension FactReader {
   /// Returns the failure domains in a list of zone names.
   package func zones(_ node: DataNode?) -> [FailureDomain] {
-    (items(node, "zones") ?? []).compactMap { fact($0, "zones").map(FailureDomain.zone) }
+    (items(node, "zones", topic: .failureDomains) ?? []).compactMap {
+      fact($0, "zones", topic: .failureDomains).map(FailureDomain.zone)
+    }
   }
 }
 

@@ -82,10 +82,13 @@ package final class FactReader {
   }
 
   /// Records that the input lacks a fact. `file` describes the input that would have it.
-  package func addMissingFact(_ fact: String, _ message: String, _ span: Span, file: String? = nil)
-  {
+  package func addMissingFact(
+    _ fact: String, _ message: String, _ span: Span, topic: MissingFact.Topic? = nil,
+    file: String? = nil
+  ) {
     missingFacts.append(
-      MissingFact(about: "cluster", fact: fact, message: message, span: span, file: file))
+      MissingFact(
+        about: "cluster", fact: fact, topic: topic, message: message, span: span, file: file))
   }
 
   /// Returns the node if it is a mapping, and reports any other non-null node.
@@ -97,18 +100,22 @@ package final class FactReader {
   }
 
   /// Returns the items of a list, and reports any other non-null node.
-  package func items(_ node: DataNode?, _ name: @autoclosure () -> String) -> [DataNode]? {
+  package func items(
+    _ node: DataNode?, _ name: @autoclosure () -> String, topic: MissingFact.Topic? = nil
+  ) -> [DataNode]? {
     guard let node, !node.isNull else { return nil }
     if node.kind == .sequence { return Array(node.items) }
-    reportWrongType(node, name(), "a list")
+    reportWrongType(node, name(), "a list", topic: topic)
     return nil
   }
 
   /// Returns the text of a nonempty scalar, even if it is a placeholder, and reports a collection.
-  package func scalar(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
+  package func scalar(
+    _ node: DataNode?, _ name: @autoclosure () -> String, topic: MissingFact.Topic? = nil
+  ) -> Located<String>? {
     guard let node, !node.isNull else { return nil }
     guard node.kind == .scalar else {
-      reportWrongType(node, name(), "a single value")
+      reportWrongType(node, name(), "a single value", topic: topic)
       return nil
     }
     guard node.hasText else { return nil }
@@ -124,12 +131,15 @@ package final class FactReader {
     }
   }
 
-  /// Returns the text of a scalar. A placeholder returns `nil` and is recorded as a missing fact.
-  package func fact(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
-    guard let text = scalar(node, name()) else { return nil }
+  /// Returns the text of a scalar. A placeholder returns `nil` and is recorded as a missing fact on `topic`.
+  package func fact(
+    _ node: DataNode?, _ name: @autoclosure () -> String, topic: MissingFact.Topic? = nil
+  ) -> Located<String>? {
+    guard let text = scalar(node, name(), topic: topic) else { return nil }
     guard isUnknown(text) else { return text }
     addMissingFact(
-      name(), "\(name()) contains an unresolved placeholder: `\(text.value.prefix(60))`", text.span)
+      name(), "\(name()) contains an unresolved placeholder: `\(text.value.prefix(60))`", text.span,
+      topic: topic)
     return nil
   }
 
@@ -193,10 +203,12 @@ package final class FactReader {
 
   /// Reports a node of the wrong type. An unquoted `{{ x }}` parses as a mapping, but is treated as
   /// a placeholder.
-  private func reportWrongType(_ node: DataNode, _ name: String, _ expected: String) {
+  private func reportWrongType(
+    _ node: DataNode, _ name: String, _ expected: String, topic: MissingFact.Topic? = nil
+  ) {
     if node.isTemplateExpression {
       _ = isUnknown(Located(file.text(node.span), node.span))
-      addMissingFact(name, "\(name) is an unresolved placeholder", node.span)
+      addMissingFact(name, "\(name) is an unresolved placeholder", node.span, topic: topic)
       return
     }
     report("\(name) must be \(expected), not \(node.summary)", node.span)

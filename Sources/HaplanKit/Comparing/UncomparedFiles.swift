@@ -38,7 +38,7 @@ enum UncomparedFiles {
       let places = cluster.unevaluated.compactMap { reading.file($0.span.file)?.path }
       paths += places
       // Whatever lies beside an overlay may be one of its patches.
-      if cluster.lacks(.overlay) { paths += files(beside: places, in: reading) }
+      if cluster.hasMissingFact(on: .overlay) { paths += files(beside: places, in: reading) }
       let declaration = cluster.stated.declaration
       guard
         !cluster.isControlPlaneComplete || declaration?.machines != nil

@@ -85,7 +85,7 @@ enum ClusterAPIInfrastructure {
     else { return nil }
 
     return MissingFact(
-      unevaluated: "zone",
+      unevaluated: .failureDomains,
       "the placement of the nodes, because `\(entry.key.text)` is not evaluated",
       at: entry.key.span,
       evaluation: .output("the workload cluster's Nodes, with their topology labels,"))

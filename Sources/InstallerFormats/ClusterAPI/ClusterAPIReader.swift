@@ -199,7 +199,8 @@ struct ClusterAPIReader {
       let message =
         "the zones, because \(kind) need not spread its machines; add its Machines to the input"
       return part.missingFacts.append(
-        MissingFact(about: "cluster", fact: "zone", message: message, span: domains[0].span))
+        MissingFact(
+          about: "cluster", topic: .failureDomains, message: message, span: domains[0].span))
     }
     if isOpen { part.stated.guesses.append(Located(.evenSpread(level: "zone"), domains[0].span)) }
     part.spread(over: domains)
@@ -235,7 +236,9 @@ struct ClusterAPIReader {
         return nil
       }
       var node = NodeFact(name: name.value, span: name.span)
-      if let domain = facts.fact(machine.spec?["failureDomain"], "failureDomain") {
+      if let domain = facts.fact(
+        machine.spec?["failureDomain"], "failureDomain", topic: .failureDomains)
+      {
         node.domains = [.zone(domain)]
       }
       return node
@@ -328,7 +331,9 @@ struct ClusterAPIReader {
       name: name, role: .workers, format: .clusterAPI, kind: object.kind, span: object.place)
     group.size = size
     let machine = object.spec?["template"]?["spec"]
-    if let domain = facts.fact(machine?["failureDomain"], "\(object.kind).failureDomain") {
+    if let domain = facts.fact(
+      machine?["failureDomain"], "\(object.kind).failureDomain", topic: .failureDomains)
+    {
       group.places = [.zone(domain)]
     }
     part.machineGroups.append(group)

@@ -84,7 +84,7 @@ struct Overlay {
     part.patchedFiles = changes.changes.flatMap(\.objects).map(\.file).uniqued
     part.missingFacts = [
       MissingFact(
-        unevaluated: MissingFact.Topic.overlay.rawValue,
+        unevaluated: .overlay,
         "a Kustomize entry is not evaluated (\(name):\(line))",
         at: span,
         evaluation: .command("kustomize build \(target) | haplan check -"))

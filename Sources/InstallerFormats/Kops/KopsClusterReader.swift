@@ -43,7 +43,7 @@ struct KopsClusterReader {
     for (index, item) in (facts.items(list, "subnets") ?? []).enumerated() {
       guard let subnet = facts.mapping(item, "subnets[\(index)]"),
         let name = facts.fact(subnet["name"], "subnets[\(index)].name"),
-        let zone = facts.fact(subnet["zone"], "subnets[\(index)].zone")
+        let zone = facts.fact(subnet["zone"], "subnets[\(index)].zone", topic: .failureDomains)
       else { continue }
       part.domainsByName[name.value] = .zone(zone)
       part.stated.additionalDomains.append([.zone(zone)])

@@ -149,7 +149,8 @@ struct TalhelperReader {
   /// Whether KubePrism is enabled by default, as it is since Talos 1.6
   /// (pkg/machinery/config/contract.go). Without a version, talhelper uses the latest Talos.
   private func hasKubePrism(_ document: DataNode) -> Bool {
-    guard let text = facts.fact(document["talosVersion"], "talosVersion"),
+    guard
+      let text = facts.fact(document["talosVersion"], "talosVersion", topic: .distributionVersion),
       let version = KubernetesVersion.parse(text.value)
     else { return true }
     return version >= KubernetesVersion(major: 1, minor: 6, patch: nil)

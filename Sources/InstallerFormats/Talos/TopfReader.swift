@@ -36,7 +36,7 @@ struct TopfReader {
       part.stated.isPartialView = true
       part.missingFacts.append(
         MissingFact(
-          unevaluated: MissingFact.Topic.nodeCount.rawValue, "`nodesProvider` may add nodes",
+          unevaluated: .nodeCount, "`nodesProvider` may add nodes",
           at: provider.span,
           evaluation: rendering))
     } else if areAllRead, !part.nodes.isEmpty {

@@ -52,7 +52,7 @@ struct MachinePoolReader {
       var reader = Self(at: kind.valueSpan, facts)
       reader.part.name = facts.label(root["metadata"]?["name"], "metadata.name")
       reader.part.kubernetesVersion = facts.fact(
-        root["spec"]?["kubernetesVersion"], "spec.kubernetesVersion")
+        root["spec"]?["kubernetesVersion"], "spec.kubernetesVersion", topic: .distributionVersion)
       return reader.readRancher(settings)
         ? [reader.part] : facts.skipDocument("no machine pool has the control-plane or etcd role")
     }
@@ -242,7 +242,7 @@ struct CountedMachines {
     if let place = [tool.masters, tool.etcd].firstResult({ node($0.dropLast())?.entry("to") }) {
       part.missingFacts.append(
         MissingFact(
-          unevaluated: MissingFact.Topic.placement.rawValue,
+          unevaluated: .placement,
           "the placement of the units under `to` is not read",
           at: place.key.span, evaluation: .output("a spec that says which machine runs each unit")))
     }

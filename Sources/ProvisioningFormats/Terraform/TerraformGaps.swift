@@ -21,14 +21,14 @@ struct TerraformGaps {
         $0.body.instanceCount == nil ? $0.body["count"] ?? $0.body["for_each"] : nil
       }
       part.missingFacts += missingFact(
-        MissingFact.Topic.nodeCount.rawValue, at: count?.span ?? part.anchor
+        .nodeCount, at: count?.span ?? part.anchor
       ) {
         "the node count is not evaluated (\($0))"
       }
     } else if part.nodes.count > 1, part.nodes.allSatisfy(\.domains.isEmpty),
       let placement = placement(of: machines)
     {
-      part.missingFacts += missingFact("zone", at: placement.name.span) {
+      part.missingFacts += missingFact(.failureDomains, at: placement.name.span) {
         "the placement of the nodes, because `\(placement.name.value)` is not evaluated (\($0))"
       }
     }
@@ -61,14 +61,16 @@ struct TerraformGaps {
     } ?? subnet
   }
 
-  private func missingFact(_ fact: String, at span: Span, _ message: (_ place: String) -> String)
+  private func missingFact(
+    _ topic: MissingFact.Topic, at span: Span, _ message: (_ place: String) -> String
+  )
     -> [MissingFact]
   {
     guard let file = module.files.first(where: { $0.id == span.file }) else { return [] }
     let line = LineMap(file.bytes).position(of: Int(span.start)).line
     return [
       MissingFact(
-        unevaluated: fact, message("\(file.name):\(line)"), at: span,
+        unevaluated: topic, message("\(file.name):\(line)"), at: span,
         evaluation: .command(planCommand))
     ]
   }

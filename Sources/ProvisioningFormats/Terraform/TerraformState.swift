@@ -70,7 +70,7 @@ struct TerraformState {
     for index in part.balancers.indices { part.balancers[index].domains.removeAll(where: isRegion) }
     part.missingFacts.append(
       MissingFact(
-        unevaluated: "zone", "the zones of the nodes, which are known only after apply",
+        unevaluated: .failureDomains, "the zones of the nodes, which are known only after apply",
         at: part.anchor,
         evaluation: .output("the applied state, or a plan that sets each instance's zone,")))
     return part

@@ -168,7 +168,7 @@ struct Headline {
 
   /// The outcome for a typical topology, when the input leaves the real one unknown.
   var hypothetical: Summary.Line? {
-    if cluster.lacks(.overlay) { return nil }
+    if cluster.hasMissingFact(on: .overlay) { return nil }
     let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
     if let typical = assessment.typicalTolerance {
       let text = survives(

@@ -30,7 +30,7 @@ struct NextSteps {
     if cluster.stated.isStarter { steps.append(.editStarterSpec) }
     let evaluations = cluster.unevaluated.compactMap(\.evaluation).uniqued.map(NextStep.evaluate)
     // Nothing else is known about such an overlay, so there is nothing else to ask.
-    guard !cluster.lacks(.overlay) else {
+    guard !cluster.hasMissingFact(on: .overlay) else {
       first = evaluations
       return
     }
@@ -176,7 +176,7 @@ struct NextSteps {
     let listing = NextStep.add(cluster.nodeListing, config: listingConfig)
     let isRunning = cluster.formats.contains { $0.has(.showsRunningCluster) }
     // The output of a running cluster is best completed with more output, unless its nodes are hidden.
-    let canListNodes = isRunning && !cluster.lacks(.hiddenControlPlane)
+    let canListNodes = isRunning && !cluster.hasMissingFact(on: .hiddenControlPlane)
     if canListNodes || specPath != nil {
       steps.append(listing)
       further.append(.passNodeCount(count))

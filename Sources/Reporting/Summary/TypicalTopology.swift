@@ -17,7 +17,7 @@ extension Assessment {
   /// This is `nil` when the answer depends on which machine runs an etcd member, which would be a pure guess.
   package var assumingTypicalTopology: (assessment: Assessment, reason: String, words: String)? {
     guard status(of: .controlPlane) != .down, let typicalTopology,
-      !typicalTopology.assessment.cluster.lacks(.unknownMachine),
+      !typicalTopology.assessment.cluster.hasMissingFact(on: .unknownMachine),
       let condition = cluster.conditions.last
     else { return nil }
     let reason = "\(condition.message) (to confirm, provide \(condition.confirmation))"

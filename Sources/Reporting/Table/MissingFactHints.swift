@@ -9,7 +9,7 @@ package enum MissingFactHints {
     // Only the provider knows more about a managed control plane.
     if let cluster, cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return nil }
     switch gap.topic {
-    case .nodeCount where cluster?.lacks(.hiddenControlPlane) == true:
+    case .nodeCount where cluster?.hasMissingFact(on: .hiddenControlPlane) == true:
       let isK0s =
         cluster?.stated.versions.contains { $0.version.value.hasSubstring("+k0s") } == true
       return (isK0s ? "`k0s etcd member-list` on a controller, k0sctl.yaml" : "an inventory")

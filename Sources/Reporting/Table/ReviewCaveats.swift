@@ -172,7 +172,7 @@ private struct CaveatLists {
   /// Whether the API servers have no choice of etcd endpoints.
   private var hasOneEtcdMember: Bool { cluster.etcd.isComplete && cluster.etcd.members.count == 1 }
 
-  private func isVIPReleaseGap(_ gap: MissingFact) -> Bool { gap.fact == "vip-release" }
+  private func isVIPReleaseGap(_ gap: MissingFact) -> Bool { gap.topic == .vipRelease }
 
   private func isLocalEtcdGap(_ gap: MissingFact) -> Bool {
     gap.topic == .etcdEndpoints && cluster.isEtcdAssumedLocal
@@ -241,8 +241,10 @@ extension Assumption {
     case .datastoreStaysUp: gap.topic == .datastore
     case .clientAccess(let missing): missing.message == gap.message
     case .sharedAddress, .localProxies, .balancersFound: gap == assessment.missingClientAccessFact
-    // A gap without a topic is matched by its location in the input.
-    default: gap.topic == nil && assessment.cluster.stated.guesses.contains(Located(self, gap.span))
+    // Any other assumption covers a gap only if both have the same location in the input.
+    default:
+      [nil, .failureDomains, .distributionVersion, .vipRelease].contains(gap.topic)
+        && assessment.cluster.stated.guesses.contains(Located(self, gap.span))
     }
   }
 

@@ -2,7 +2,7 @@ import ClusterModel
 
 extension Cluster {
   /// Whether the members in `etcd` are those of MicroK8s's dqlite, which has the same quorum rules.
-  package var usesDqlite: Bool { lacks(.dqlite) }
+  package var usesDqlite: Bool { hasMissingFact(on: .dqlite) }
 
   /// Returns the help for an etcd or dqlite cluster that has fewer than three members.
   func helpToGrow(etcd help: String) -> String {
