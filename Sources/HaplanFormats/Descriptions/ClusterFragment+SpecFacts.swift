@@ -13,6 +13,7 @@ extension ClusterFragment {
   }
 
   private mutating func adoptNodeFacts(of spec: ClusterFragment) {
+    // Both readers read the same file, so the same location means the same node.
     let specNodes = Dictionary(spec.nodes.map { ($0.span, $0) }) { first, _ in first }
     for index in nodes.indices {
       guard let specNode = specNodes[nodes[index].span] else { continue }
@@ -33,12 +34,14 @@ extension ClusterFragment {
       if !specMember.peerURLs.isEmpty { members[index].peerURLs = specMember.peerURLs }
       members[index].isStarted = specMember.isStarted
       members[index].node = specMember.node ?? members[index].node
+      // A member takes the failure domains of its node, unless the spec gives it its own.
       if hasDomains(node: specMember.node) { members[index].domains = [] }
       members[index].domains.adopt(specMember.domains)
     }
   }
 
-  /// Marks the nodes' failure domains that spec keys state, including the zones of counted nodes.
+  /// Makes the names of the failure domains that come from spec keys case-sensitive, as in any
+  /// spec.
   private mutating func markDomainsAsExact(statedIn spec: ClusterFragment) {
     let zones = TextRanges(spec.nodes.flatMap(\.domains).map(\.span))
     for index in nodes.indices {

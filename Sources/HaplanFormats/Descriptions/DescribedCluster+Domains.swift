@@ -10,6 +10,7 @@ extension DescribedCluster {
     let levels = Set(machines.flatMap(\.domains).map(\.level))
     if levels.isEmpty { return [] }
 
+    // `zones: 3` has generated names, which a search of the file cannot find.
     let countedSpreads = description.spreads.filter { levels.contains($0.level) && $0.isCounted }
     let generatedDomains = countedSpreads.flatMap { spread in
       spread.names.map { [FailureDomain(spread.level, $0)] }
@@ -61,6 +62,7 @@ extension DescribedCluster {
 
   /// Returns the spreads, such as `zones: [a, b]`, that apply to a role, the most specific first.
   func spreads(for role: MachineEdit.List) -> [Description.Spread] {
+    // Real names, as in `zones: [a, b]`, take precedence over those generated for `zones: 2`.
     let namedFirst =
       description.spreads.filter { !$0.isCounted } + description.spreads.filter(\.isCounted)
     // With stacked etcd, the zones of the members are those of the nodes.
@@ -94,7 +96,8 @@ extension DescribedCluster {
     lists[role]?.machines = machines
   }
 
-  /// Assigns the spread's failure domains in turn, unless a machine already has one of that type.
+  /// Assigns `zones: [a, b]` to the machines round-robin (a, b, a), unless any of them already has
+  /// a zone. The same goes for the other failure-domain types.
   private mutating func apply(_ spread: Description.Spread, to machines: inout [MachineRow]) {
     let names = spread.names
     let assigned = Set(
@@ -108,6 +111,7 @@ extension DescribedCluster {
     }
 
     let guess = machines.spread(over: names, level: spread.level)
+    // The placement is certain with one zone, or if the role itself lists one zone per machine.
     let listsOneDomainPerMachine = spread.role != nil && names.count == machines.count
     if names.count > 1, !listsOneDomainPerMachine {
       guesses.append(Located(guess, spread.node.span))

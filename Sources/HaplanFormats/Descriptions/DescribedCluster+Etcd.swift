@@ -9,6 +9,7 @@ extension DescribedCluster {
   mutating func takeEtcdOnlyMachines() -> [MachineRow] {
     guard topology?.value == .stacked, let members = lists[.members], let nodes = lists[.nodes]
     else { return [] }
+    // This applies only to one list with roles: `nodes: [{role: master}, {role: etcd}]`.
     let areInSameList = members.span == nodes.span
     guard areInSameList else { return [] }
 
@@ -21,7 +22,9 @@ extension DescribedCluster {
     return members.machines
   }
 
-  /// Adds the witnesses, and applies what control-plane nodes say about their own members.
+  /// Completes the list of etcd members with the witnesses (extra members that break ties), and
+  /// with the `learner: true` or `etcd: false` of each node. Stacked etcd normally has no such
+  /// list, so one is built if needed. If a member count is ambiguous, the list is left as it is.
   mutating func settleMembers(witnesses: [MachineRow]) {
     let nodes = lists[.nodes]?.machines ?? []
     let isStacked = topology?.value == .stacked
@@ -63,6 +66,7 @@ extension DescribedCluster {
       // The stated number may or may not include the witnesses.
       let surplus = counted.count - members.count
       guard surplus == 0 || surplus == witnessCount else { return nil }
+      // Keep the location of that number, so that it is not reported as unread.
       members[0].evidence = counted.flatMap(\.evidence)
     }
     return .init(role: .members, key: nodes.key, span: nodes.span, machines: members)
@@ -86,6 +90,7 @@ extension DescribedCluster {
     for (index, var witness) in witnesses.enumerated()
     where nodes.firstIndex(ofSame: witness) == nil {
       if let memberIndex = members.firstIndex(ofSame: witness) {
+        // Only the entry in the list of members is edited if the machine is removed.
         witness.origins = []
         members[memberIndex].absorb(witness)
       } else {
@@ -104,7 +109,8 @@ extension DescribedCluster {
 
   /// Checks a stated etcd topology against the machines, or infers one from them.
   mutating func settleTopology(witnesses: [MachineRow]) {
-    // `etcd_nodes: 0` counts the dedicated machines, so etcd runs on the control-plane nodes.
+    // `etcd_nodes: 0` counts the dedicated machines, so etcd runs on the control-plane nodes. With
+    // `uncounted` machines, the list may instead be empty because its members are retired.
     if let list = lists[.members], list.machines.isEmpty, uncounted.isEmpty,
       topology?.value != .external
     {
@@ -146,6 +152,7 @@ extension DescribedCluster {
 
   /// Assumes stacked etcd, unless `--etcd-servers` lists remote hosts and none is a control-plane node.
   private mutating func inferTopologyFromEndpoints() {
+    // A spec's `datastore` replaces etcd.
     guard let nodes = lists[.nodes], description.spec["datastore"] == nil else { return }
 
     let remoteEndpoints = settings.filter { $0.flag.name == "etcd-servers" }

@@ -4,7 +4,9 @@ internal import FormatSupport
 internal import Syntax
 
 extension DescribedCluster {
-  /// Returns the facts of the spec's keys, completed by the description's statements.
+  /// Returns this file's contribution to the cluster model: the facts under spec keys (haplan's own
+  /// format), completed by those under free-form keys. A plain spec needs only the former for its
+  /// machines.
   func fragment(_ facts: FactReader) -> ClusterFragment {
     let spec = description.spec
     var reader = ClusterSpecReader(
@@ -28,10 +30,13 @@ extension DescribedCluster {
 
     var part = reader.part
     part.name = description.names.first ?? spec["name"]?.located
+    // A plain spec with a name lacks only its `apiVersion` and `kind`. Any other file is a
+    // description.
     part.stated.lacksHeader = description.isPlainSpec && spec["name"] != nil
     part.stated.isDescription = !part.stated.lacksHeader
     part.stated.workers = part.stated.workers ?? description.workers
     part.stated.marks += spec.marks.uniqued
+    // Withdraw the guess of stacked etcd for now, because another file may give the topology.
     if let omittedEtcd {
       part.stated.omittedEtcd = omittedEtcd
       part.topology = nil
@@ -51,6 +56,7 @@ extension DescribedCluster {
       let guess = guesses.first(where: { $0.value == .etcdTopology(.stacked) })
     else { return nil }
 
+    // For a spec, the message also names the key to add.
     let isSpec = description.spec.statesNodes && description.root["etcd"] == nil
     return isSpec ? guess.map { _ in .noEtcdKey } : guess
   }
@@ -64,6 +70,8 @@ extension DescribedCluster {
     if let sections = spec.sections { specReader.readTopology(of: sections) }
     reader.part = specReader.part
 
+    // Keep the spec's nodes and etcd if the free-form keys add nothing to them. Otherwise, rebuild
+    // them from the description, and copy over the details that only the spec's reader has.
     let describedNodeCount = lists[.nodes]?.machines.count ?? 0
     let specHasAllMachines =
       spec.statesNodes && spec.statesEtcd && specReader.facts.problems.isEmpty
@@ -76,6 +84,7 @@ extension DescribedCluster {
       reader.part.removeSettingsOfUnlistedMachines()
     }
 
+    // Rebuild the load balancers in the same way, unless the spec lists them in full.
     if !spec.listsBalancers {
       specReader.part.nodes = reader.part.nodes
       if let balancers = spec["loadBalancers"] { specReader.readBalancers(balancers) }
@@ -128,8 +137,8 @@ extension DescribedCluster {
   /// Adds the assumptions that were made in reading the description, each once, for the summary to show.
   private func addGuesses(to part: inout ClusterFragment) {
     guard !guesses.isEmpty else { return }
-    let specText = description.spec.text
-    let applicable = guesses.filter { stillApplies($0, to: part, specText: specText) }
+    let specRanges = description.spec.text
+    let applicable = guesses.filter { stillApplies($0, to: part, specRanges: specRanges) }
 
     // An even spread has the same message for named and for counted machines. If there are both, keep
     // the one for named machines, because only that one limits a requirement.
@@ -140,13 +149,14 @@ extension DescribedCluster {
     part.stated.guesses = distinct + part.stated.guesses
   }
 
-  /// Returns whether the fragment depends on a guess. `specText` is the text of the valid spec keys.
+  /// Returns whether a guess of the free-form reader affects the result, and so must be shown.
+  /// `specRanges` are the parts of the file that hold valid spec keys.
   private func stillApplies(
-    _ guess: Located<Assumption>, to part: ClusterFragment, specText: TextRanges
+    _ guess: Located<Assumption>, to part: ClusterFragment, specRanges: TextRanges
   ) -> Bool {
     // The guessed topology was dropped.
     if case .etcdTopology = guess.value, part.topology == nil { return false }
-    guard specText.covers(guess.span) else { return true }
+    guard specRanges.covers(guess.span) else { return true }
 
     // The spec's reader has read this text too. Its result is used for a plain spec and for durations.
     return !description.isPlainSpec && guess.value != .secondsWithoutUnit
@@ -291,7 +301,8 @@ extension DescribedCluster {
     }
   }
 
-  /// Adds one flag set for each component and collection, the most general first.
+  /// Adds the flags under free-form keys, as one set for each component, machine and section of the
+  /// file. Later sets override earlier ones, so flags that name no component go first.
   private func addFlags(to part: inout ClusterFragment) {
     let specSets = part.flagSets
     let specFlags = TextRanges(specSets.flatMap(\.flags).map(\.nameSpan))

@@ -4,7 +4,8 @@ package import Syntax
 
 /// Finds the text that counts as read. `Remainder` reports the rest.
 extension DescribedCluster {
-  /// The text of the statements that reached the model, that agree with it, or that are inert.
+  /// Returns the locations that must not be reported as unread: statements that reached the model,
+  /// that agree with it, or that are ignored on purpose (`inert`), such as workers.
   func usedText(of part: ClusterFragment) -> [Span] {
     var spans = part.factSpans + description.inert + description.marks.map(\.span)
     spans += uncounted.flatMap(\.evidence)

@@ -93,12 +93,14 @@ package struct DescribedCluster {
 
   // MARK: Machines
 
-  /// Returns the lists such as `etcd.endpoints` that give the members. One of them may be recorded as
-  /// `--etcd-servers` instead, if it has URLs and nothing else sets that flag.
+  /// Resolves lists such as `etcd.endpoints: [https://e1:2379]`, which can mean the etcd members or
+  /// the API server's `--etcd-servers`. Returns those that mean the members, and adds one that
+  /// means the flag to `settings`.
   private mutating func memberListsFromEndpoints() -> [Description.MachineList] {
     guard let (list, setting) = description.endpointLists.first else { return [] }
     let allLists = description.endpointLists.map(\.list)
 
+    // The first list can be the flag only if it has URLs, and nothing else sets that flag.
     let hasOnlyURLs = list.machines.allSatisfy { machine in
       guard let address = machine.address else { return false }
       return !EndpointURL.isBareHost(address.value)
@@ -118,6 +120,7 @@ package struct DescribedCluster {
   /// Returns whether only a list of endpoints can identify the etcd members.
   private func isNeededForMembers(_ endpoints: Description.MachineList) -> Bool {
     let memberLists = description.lists.filter { $0.role == .members }
+    // With stacked etcd, the control-plane nodes already identify the members.
     guard let members = memberLists.first else { return topology?.value != .stacked }
 
     // Beside `etcd_count: 3`, three endpoints identify those members.
@@ -165,7 +168,7 @@ package struct DescribedCluster {
     return machines.filter { $0.outOfService == nil }
   }
 
-  /// Adds the load balancer that one mapping describes as a machine.
+  /// Turns `loadBalancer: {host: 10.0.0.5}` into a list of one machine, if there is no other list.
   private mutating func addSingleBalancer() {
     let shared = description.balancer
     guard lists[.balancers] == nil, let host = shared.host else { return }
@@ -197,6 +200,7 @@ package struct DescribedCluster {
   /// Merges the lists of one role, such as `master_count` and `master_ips`, which must have the same length.
   private mutating func merged(_ all: [Description.MachineList]) -> Description.MachineList? {
     let lists = Self.relevantLists(among: all)
+    // Start from the most informative list, and add the facts of the others to it.
     let longestNamed = lists.filter(\.namesMachines).max { $0.machines.count < $1.machines.count }
     guard var base = longestNamed ?? lists.first else { return nil }
     guard base.machines.count <= MachineLimit.most else {
@@ -212,6 +216,7 @@ package struct DescribedCluster {
     // The longer lists go first, because they may include the machines that are out of service.
     for other in lists.sorted(by: { $0.machines.count > $1.machines.count })
     where other.span != base.span {
+      // A shorter list may omit the retired machines, so drop those before comparing.
       if other.machines.count < base.machines.count { base.machines = inService(base.machines) }
       guard other.machines.count == base.machines.count else {
         problems.append(
@@ -244,8 +249,8 @@ package struct DescribedCluster {
     }
   }
 
-  /// Moves each unnamed machine to the index of a machine of `base` in the same failure domains, because
-  /// counts per zone imply no order.
+  /// Reorders unnamed machines to match the failure domains of `base`, because counts per zone
+  /// imply no order. `{a: 2, b: 1}` yields a, a, b, which becomes a, b, a if `base` has that order.
   private static func alignedByDomain(_ machines: [MachineRow], with base: [MachineRow])
     -> [MachineRow]
   {

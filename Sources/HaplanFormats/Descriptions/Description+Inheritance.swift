@@ -35,7 +35,8 @@ extension Description {
     var roles = Set(lists.filter { !$0.isGuess }.map(\.role) + countsPerDomain.map(\.role))
     if spec["loadBalancers"]?.kind == .sequence { roles.insert(.balancers) }
 
-    // The default members belong to the default topology.
+    // The default members belong to the default topology, which is external unless stated. A
+    // cluster with `etcd: stacked` does not inherit the hosts of an external etcd.
     let defaultTopology = outer.topologies.first?.value ?? .external
     if let topology = topologies.first?.value, topology != defaultTopology {
       roles.insert(.members)

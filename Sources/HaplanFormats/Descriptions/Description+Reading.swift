@@ -2,10 +2,14 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// Divides a mapping between the spec's reader and the reader of descriptions.
+/// Divides a mapping between two readers. `ClusterSpecReader` takes the spec keys, which are those
+/// of haplan's own strict format (`controlPlane: {count: 3}`). `DescriptionReader` takes the
+/// free-form keys (`masters: 3`). One file can have both.
 extension Description {
-  /// Reads a mapping, or only the `entries` that several clusters share. `wrapper` is the value of a key
-  /// with an unknown name that holds the cluster.
+  /// Reads a mapping as one cluster, or only the `entries` that several clusters share. `wrapper`
+  /// is the value of a key such as `prod` that holds the cluster. `inheritsStatements` is set if
+  /// shared defaults will be added later, so that the mapping's own spec keys are not the whole
+  /// cluster.
   static func read(
     _ root: DataNode, entries: [DescriptionReader.Entry]? = nil, entering wrapper: DataNode? = nil,
     inheritsStatements: Bool = false, in input: FormatInput
@@ -25,7 +29,7 @@ extension Description {
     var description = mapping.description(besides: strict)
     description.isPlainSpec =
       description.hasIdentityOfSpec && !inheritsStatements && !strict.needsDescription
-      && !description.addsToSpec
+      && !description.hasFactsOutsideSpecKeys
     if description.isPlainSpec || strict.sections == nil { return description }
 
     // The mapping mixes both notations. Select the spec keys for that case, and read the other keys again
@@ -45,20 +49,29 @@ extension Description {
     return spec["name"] != nil && keys.contains { spec[$0] != nil }
   }
 
-  /// Whether a key that is not the spec's says something about the machines or their settings.
-  private var addsToSpec: Bool {
-    let text = spec.text
-    var spans = (versions + endpoints).map(\.span) + settings.map(\.flag.nameSpan) + balancer.spans
-    if let endpointPolicy { spans.append(endpointPolicy.span) }
-    spans += problems.compactMap(\.span)
-
+  /// Whether reading only the spec keys would miss something about the machines or their settings,
+  /// such as `vip: 10.0.0.10` beside a valid `controlPlane`. The free-form reader sees most spec
+  /// keys too, so a fact is new only if it is written outside them.
+  private var hasFactsOutsideSpecKeys: Bool {
+    // The spec's reader would count a load balancer that serves only the ingress.
     let dropsBalancer = guesses.contains { if case .ingressOnly = $0.value { true } else { false } }
-    return dropsBalancer || !spans.allSatisfy(text.covers)
-      || describes(MachineEdit.List.allCases, beyond: text)
+    if dropsBalancer { return true }
+
+    var settingSpans =
+      (versions + endpoints).map(\.span) + settings.map(\.flag.nameSpan) + balancer.spans
+    if let endpointPolicy { settingSpans.append(endpointPolicy.span) }
+    // An invalid free-form value counts too, because its problem is not reported for a plain spec.
+    settingSpans += problems.compactMap(\.span)
+
+    let specRanges = spec.text
+    guard settingSpans.allSatisfy(specRanges.covers) else { return true }
+    return describes(MachineEdit.List.allCases, beyond: specRanges)
   }
 
-  /// Returns whether anything outside a text gives or places the machines with these roles.
-  func describes(_ roles: [MachineEdit.List], beyond text: TextRanges) -> Bool {
+  /// Returns whether any fact about the machines with these roles, such as a name or a zone, is
+  /// written outside `specRanges`, the parts of the file that hold valid spec keys.
+  func describes(_ roles: [MachineEdit.List], beyond specRanges: TextRanges) -> Bool {
+    // These statements count wherever they are written, and for any role.
     guard endpointLists.isEmpty, spreads.isEmpty, countsPerDomain.isEmpty, witnesses.isEmpty else {
       return true
     }
@@ -73,7 +86,7 @@ extension Description {
       if let isLearner = machine.isLearner { spans.append(isLearner.span) }
       if let lacksEtcd = machine.lacksEtcd { spans.append(lacksEtcd) }
     }
-    return !spans.allSatisfy(text.covers)
+    return !spans.allSatisfy(specRanges.covers)
   }
 }
 
@@ -124,6 +137,7 @@ private struct RecoveredMapping {
     if isWholeCluster { body = recovery.root }
   }
 
+  /// Puts the corrected copy of a top-level section into `entries`.
   private mutating func replace(_ old: DataNode, by new: DataNode) {
     guard new != old, let index = entries.firstIndex(where: { $0.value.span == old.span }) else {
       return
@@ -131,7 +145,8 @@ private struct RecoveredMapping {
     entries[index].value = new
   }
 
-  /// The text that a description uses without having to guess which machines it is about.
+  /// The parts of the file that are understood without any correction. A list whose role is only a
+  /// guess, such as `nodes: 3`, does not count unless it is inside a failure domain.
   private var understoodText: TextRanges {
     var description = description(besides: SpecKeys())
     description.lists.removeAll { $0.isGuess && !$0.coversOneDomain }
@@ -156,6 +171,7 @@ private struct RecoveredMapping {
 
   /// Reads the mapping as a free-form description, without the keys that only the spec's reader handles.
   func description(besides spec: SpecKeys) -> Description {
+    // Beside `apiVersion`, `kind` is part of the header. On its own, it is an ordinary key.
     let header = root["apiVersion"]
     let statements = entries.filter {
       header == nil || !["apiVersion", "kind"].contains($0.key.text)

@@ -72,6 +72,7 @@ package struct Description {
   /// Whether this is a plain spec with both of its main sections.
   var isCompleteSpec: Bool { isPlainSpec && spec["controlPlane"] != nil && spec.statesEtcd }
 
+  /// Whether the whole mapping is a valid spec, which leaves no `entries` for the free-form reader.
   var isSpecWithoutExtraKeys: Bool { isPlainSpec && entries.isEmpty }
 
   var isSpecWithNodesAndEtcd: Bool { isCompleteSpec && spec.statesNodes }

@@ -68,7 +68,7 @@ package struct DescriptionFinder {
   /// Returns an unknown key, such as `core_nodes`, that lists machines with the control-plane role.
   package static func keyOfUnreadNodes(in root: DataNode) -> String? {
     root.entries.first { key, value in
-      hasRoles(value) && KeyTerms(key.text) == nil && !RoleWords.namesOtherProduct(key.text)
+      hasRoles(value) && !KeyTerms.isKnown(key.text) && !RoleWords.namesOtherProduct(key.text)
         && RoleWords.listsControlPlane(MachineItem.items(of: value).compactMap(\.roleText))
     }.map { String($0.key.text.prefix(60)) }
   }
@@ -82,6 +82,7 @@ package struct DescriptionFinder {
     return (items + values).filter { $0.mapping.kind == .mapping }
   }
 
+  /// Returns whether a key is for shared settings: `defaults`, or a YAML template such as `x-base`.
   private static func holdsDefaults(_ key: DataNode?) -> Bool {
     guard let name = key?.text.inLowercase else { return false }
     return ["default", "defaults", "common", "global", "shared"].contains(name)
@@ -97,8 +98,7 @@ package struct DescriptionFinder {
       return false
     }
     // A YAML anchor, as in `common: &base`, marks a template.
-    let hasAnchorOrTag = candidate.mapping.span != candidate.mapping.bodySpan
-    guard !hasAnchorOrTag else { return false }
+    guard !candidate.mapping.hasAnchorOrTag else { return false }
     let content = readAsOneCluster(candidate.mapping)
     guard content.statesNodes else { return false }
 
@@ -116,6 +116,7 @@ package struct DescriptionFinder {
   private static func mayNameCluster(_ key: DataNode) -> Bool {
     guard !holdsDefaults(key) else { return false }
     guard let terms = KeyTerms(key.text) else { return true }
+    // `etcd`, `zones`, `nodes` and `topology` are sections of one cluster.
     return terms.subject == nil && terms.level == nil && !terms.has(.machines)
       && !terms.has(.layout)
   }
@@ -182,7 +183,7 @@ package struct DescriptionFinder {
     // A custom name, such as `prod`, suggests a cluster. Known words, such as `infra`, name clusters
     // only if all of the sections have nodes and several have etcd.
     let hasCustomName = named.contains {
-      KeyTerms($0.entry.key.text) == nil
+      !KeyTerms.isKnown($0.entry.key.text)
         && ($0.content.statesNodes || defaults.contains(where: \.statesNodes))
     }
     let areComplete =
@@ -204,7 +205,8 @@ package struct DescriptionFinder {
       inheriting: readSharedEntries(sharedEntries, of: root))
   }
 
-  /// Returns the entries whose values may each be a cluster.
+  /// Returns the top-level sections, such as `prod: {masters: 3}`, that may each be a cluster.
+  /// `defaults` are the shared sections, and `whole` is the document read as a single cluster.
   private func clusterSections(
     among candidates: [Entry], defaults: [Description], whole: Description
   )
@@ -227,7 +229,7 @@ package struct DescriptionFinder {
 
       // A section with a custom name may inherit its nodes, and state only its etcd or its flags.
       let overridesFlags = !content.settings.isEmpty && defaults.contains(where: \.statesNodes)
-      return KeyTerms(entry.key.text) == nil && (content.statesEtcd || overridesFlags)
+      return !KeyTerms.isKnown(entry.key.text) && (content.statesEtcd || overridesFlags)
     }
   }
 
@@ -244,14 +246,14 @@ package struct DescriptionFinder {
     }
 
     // Under any other key, the children could be the sites of one cluster, unless one is complete by itself.
-    guard KeyTerms(entry.key.text) == nil, !whole.statesNodes else { return false }
+    guard !KeyTerms.isKnown(entry.key.text), !whole.statesNodes else { return false }
     let hasOnlyMappings = children.count == entry.value.count
     return hasOnlyMappings && children.contains(where: isCompleteCluster)
   }
 
   private func isCompleteCluster(_ candidate: Candidate) -> Bool {
     // A known key, such as `masters`, is not the name of a cluster.
-    if let name = candidate.name, KeyTerms(name.text) != nil { return false }
+    if let name = candidate.name, KeyTerms.isKnown(name.text) { return false }
 
     let cluster = readAsOneCluster(candidate.mapping)
     return cluster.isCompleteSpec || (cluster.statesNodes && !cluster.topologies.isEmpty)

@@ -47,6 +47,7 @@ package enum DescriptionFormat: Format {
       return !text.hasSubstring(" ") || RoleWords.roles(in: text) != nil
     }
     guard depth < maxDepth, !node.isAlias else { return false }
+    // `controller: true` gives a machine the control-plane role.
     return isRelevant(node) || node["controller"]?.bool() == true
       || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
       || node.writtenEntries.contains {

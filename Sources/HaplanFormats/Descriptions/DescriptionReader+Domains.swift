@@ -128,6 +128,7 @@ extension DescriptionReader {
       !scope.isAboutWorkersOrHostedComponent
     else { return false }
 
+    // `masters_per_zone: 2` counts machines. It is multiplied later, when the zones are known.
     if keyTerms.has(.per), keyTerms.hasOnly(.per, .count, .machines, .domain(level)),
       let role = scope.role
     {
@@ -137,6 +138,7 @@ extension DescriptionReader {
       return true
     }
 
+    // `zones: 3` and `zone_count: 3` count failure domains, whereas `zone: 1` names one.
     guard keyTerms.hasOnly(.count, .domain(level)) else { return false }
     let countsDomains = keyTerms.has(.count) || entry.key.text.inLowercase.hasSuffix("s")
     guard countsDomains else { return level == "zone" && readDomains(entry, level: level, scope) }
@@ -153,6 +155,7 @@ extension DescriptionReader {
 
   /// Reads `masters: {dc1: 2, dc2: 1}` or `placement: {a: 2, b: 1}`, whose keys can only be places.
   mutating func readCountsByPlace(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
+    // A single entry is not a distribution over places.
     guard entry.value.count > 1 else { return false }
 
     let isPlacement = ["placement", "spread", "distribution", "layout"].contains(
@@ -164,6 +167,7 @@ extension DescriptionReader {
       return false
     }
 
+    // The file does not name the type of these places, so assume zones and report that assumption.
     let firstNewList = result.lists.count
     guard readDomains(entry, level: "zone", scope) else { return false }
     for index in result.lists.indices[firstNewList...] {
@@ -176,7 +180,7 @@ extension DescriptionReader {
   /// as a typo.
   private static func isCountInPlace(_ field: Entry) -> Bool {
     guard let number = field.value.number, (0...9).contains(number) else { return false }
-    return KeyTerms(field.key.text) == nil && !HarmlessKeys.contains(field)
+    return !KeyTerms.isKnown(field.key.text) && !HarmlessKeys.contains(field)
       && KeyTerms.corrected(field.key.text) == nil
   }
 }
@@ -187,7 +191,7 @@ extension [MachineRow] {
     for index in indices {
       self[index].domains.append(FailureDomain(level, names[index % names.count]))
     }
-    // The failure domains that stay empty are accounted for too.
+    // Keep every name as evidence, so that a zone without a machine is not reported as unread.
     if !isEmpty { self[0].evidence += names.map(\.span) }
     return .evenSpread(level: level, ofNamedMachines: contains { $0.label != nil })
   }

@@ -45,9 +45,11 @@ extension DescriptionReader {
   {
     let pathAndKeyTerms = scope.pathTerms + (keyTerms ?? KeyTerms())
     let namedComponent = pathAndKeyTerms.component
+    // An environment variable such as `ETCD_SERVERS` names a flag too.
     let isAllCaps = !key.contains(where: \.isLowercase)
     let name = FlagName.normalize(isAllCaps ? key.inLowercase : key)
 
+    // Leader election under `etcd` or `kube_vip` is not that of the controllers.
     let mayElectLeader =
       [nil, .controlPlane].contains(pathAndKeyTerms.subject) || namedComponent?.electsLeader == true
     if mayElectLeader {
@@ -57,6 +59,7 @@ extension DescriptionReader {
       }
       if name.hasPrefix("leader-elect-") { return (name, namedComponent) }
     }
+    // On a node, `etcd_endpoints` configures its API server.
     if scope.isInsideMachine, scope.role != .members, Self.isEndpointsFlag(key) {
       return ("etcd-servers", .apiServer)
     }
@@ -76,6 +79,8 @@ extension DescriptionReader {
       return (name, .apiServer)
     }
 
+    // Any other key is a flag only in a component's list of flags: `bindAddress` becomes
+    // `bind-address`.
     guard let listingComponent else { return nil }
     let isCamelCase = name.contains(where: \.isUppercase)
     return (isCamelCase ? words.joined(separator: "-") : name, listingComponent)
@@ -165,6 +170,7 @@ extension DescriptionReader {
   /// Returns the flag with the entry's value in the form that the component accepts, or `nil` if the value
   /// is unusable. `unit` is the unit of time that the key names, in nanoseconds.
   private mutating func flag(_ name: String, _ entry: Entry, unit: Int64?) -> Flag? {
+    // A list, as in `etcd-servers: [a, b]`, becomes one comma-separated value.
     guard let text = entry.value.located else {
       return Flag(name, listedIn: entry) { facts.flagValue(Located($0, entry.value.span)) }
     }
@@ -184,7 +190,9 @@ extension DescriptionReader {
     return Flag(name, facts.flagValue(Located(value, text.span)), in: entry)
   }
 
-  /// Converts an etcd timing to a number of milliseconds, or returns `nil` if it must stay as written.
+  /// Converts an etcd timing to milliseconds: `election_timeout_seconds: 1` and
+  /// `electionTimeout: 1s` both give `1000`. Returns `nil` if it must stay as written. `unit` is
+  /// the unit that the key names, in nanoseconds.
   private static func milliseconds(_ value: String, unit: Int64?, isKeyTheFlag: Bool) -> String? {
     if let number = Double(value) {
       guard let unit, (0..<1e6).contains(number) else { return nil }

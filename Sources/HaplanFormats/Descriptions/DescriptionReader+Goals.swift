@@ -140,6 +140,7 @@ extension DescriptionReader {
     var failures: [Requirements.Failures] = []
     for written in countedFailures {
       guard let knownClass = failureClass(named: written.className) else { return nil }
+      // Normalize the noun (`az` becomes `zone`), unless that would lose `sparesEtcdHosts`.
       failures.append(
         written.sparesEtcdHosts ? written : .init(className: knownClass.name, count: written.count))
     }

@@ -16,7 +16,7 @@ extension DescriptionReader {
   /// Returns whether an entry is like `m1: 10.0.0.1`, `m1: master`, `m1:` or `alpha: {zone: a}`.
   private static func isHostEntry(_ entry: Entry, under keyTerms: KeyTerms) -> Bool {
     // A known word is a setting, not a host name.
-    guard KeyTerms(entry.key.text) == nil else { return false }
+    guard !KeyTerms.isKnown(entry.key.text) else { return false }
 
     if let text = entry.value.located {
       if HostReference(text).host != nil || RoleWords.roles(in: text.value) != nil { return true }
@@ -24,6 +24,8 @@ extension DescriptionReader {
       return keyTerms.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
     }
 
+    // A name without a value or with a digit is a host. Any other needs an address, role or
+    // location.
     if entry.value.isNull || entry.key.text.contains(where: \.isNumber) { return true }
     return entry.value.entries.contains { field in
       if let terms = KeyTerms(field.key.text), terms.has(.address) || terms.has(.role) {
@@ -74,9 +76,11 @@ extension DescriptionReader {
   /// Returns the items of a list that may be in the cluster, or `nil` if the list has no items at all.
   private mutating func readItems(of list: DataNode, _ scope: Scope) -> [MachineItem]? {
     let items = MachineItem.items(
-      of: list, areServers: isServerList && scope.role != .members, skipping: skipped)
+      of: list, isInServerList: isServerList && scope.role != .members, skipping: skipped)
     guard !items.isEmpty else { return nil }
 
+    // Roles on the items (`nodes: [{role: master}]`) are evidence that the file describes a
+    // cluster.
     if scope.pathTerms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
       result.hasRoleColumn = true
     }
@@ -195,7 +199,7 @@ extension DescriptionReader {
 
   /// Returns the single witness in `w1` or `{name: w1, zone: c}`, or else the items of a list.
   private static func witnessItems(in value: DataNode) -> [MachineItem] {
-    let isSingle = value.kind == .scalar || value.entries.contains { KeyTerms($0.key.text) != nil }
+    let isSingle = value.kind == .scalar || value.entries.contains { KeyTerms.isKnown($0.key.text) }
     guard isSingle else { return MachineItem.items(of: value) }
     guard let item = MachineItem(value, named: nil) else { return [] }
     return [item]
@@ -276,6 +280,7 @@ extension DescriptionReader {
     _ machines: [MachineRow], as role: MachineEdit.List, _ entry: Entry, coversOneDomain: Bool,
     isRoleGuessed: Bool
   ) {
+    // A finding points at the number in `masters: 3`, but at the key of a list.
     let span = entry.value.number == nil ? entry.key.span : entry.value.span
     let list = Description.MachineList(
       role: role, key: entry.key.text, span: span, machines: machines,

@@ -109,7 +109,7 @@ extension DescriptionReader {
     let isSingleHost =
       switch scope.role {
       case .members: HostReference(text).host != nil
-      case .balancers: entry.key.text.inLowercase.hasSuffix("host") && KeyTerms(text.value) == nil
+      case .balancers: entry.key.text.inLowercase.hasSuffix("host") && !KeyTerms.isKnown(text.value)
       case .nodes, nil: false
       }
     guard isSingleHost else { return false }
@@ -292,6 +292,7 @@ extension DescriptionReader {
     return true
   }
 
+  /// Reads `loadBalancer: {name: lb1}`. A `name` below `vip` is not that of the load balancer.
   private mutating func readBalancerName(
     _ text: Located<String>, _ keyTerms: KeyTerms, _ scope: Scope
   )
@@ -319,6 +320,7 @@ extension DescriptionReader {
   /// Returns the kinds that a value names, as `haproxy + keepalived` does.
   static func balancerKinds(in text: Located<String>) -> [Located<LoadBalancer.Kind>] {
     mentionedKinds(in: text.value).map { kind in
+      // `aws-nlb` is a managed service, but `aws-vm` is a machine that only runs in a cloud.
       let isSelfHosted = kind == .cloud && !namesManagedService(text.value)
       return Located(isSelfHosted ? .other : kind, text.span)
     }
@@ -356,7 +358,7 @@ extension DescriptionReader {
   static func backends(in node: DataNode) -> Located<[Located<String>]>? {
     let hosts = node.texts.map(\.withoutCredentials)
     guard !hosts.isEmpty, hosts.count == node.count,
-      hosts.allSatisfy({ KeyTerms($0.value) == nil && EndpointURL.parse($0.value) != nil })
+      hosts.allSatisfy({ !KeyTerms.isKnown($0.value) && EndpointURL.parse($0.value) != nil })
     else { return nil }
     return Located(hosts, node.span)
   }

@@ -80,6 +80,8 @@ package struct DescriptionReader {
 
   /// Reads an entry, if it is understood.
   mutating func visit(_ entry: Entry, _ outer: Scope) {
+    // The key that holds the whole cluster, such as `production`, adds no meaning to those below
+    // it.
     if entry.value.span == wrapper?.span {
       return descend(entry.value, Scope(anchor: entry.key.span))
     }
@@ -94,7 +96,8 @@ package struct DescriptionReader {
       return noteMentionOfKubernetes(by: entry, scope)
     }
 
-    // `sections` and `unknownEntries` are read later, when the machines are known.
+    // `sections` and `unknownEntries` are read later, when the machines are known. A word for
+    // backends, such as `target`, may be only a heading, so it is searched like an unknown section.
     if entry.value.kind == .mapping, keyTerms == nil || keyTerms?.has(.backends) == true {
       sections.append((entry, outer))
     }
@@ -181,6 +184,9 @@ package struct DescriptionReader {
 
   /// Reads the name of the managing tool. `distribution: none` does not rule out an installer.
   @discardableResult
+  /// Records the tool that manages the cluster, such as `kubeadm`, and returns whether the text
+  /// names one. `none` (the case `.etcd`) and `other` count only with `acceptsNone`:
+  /// `installer: none` rules out a tool, but `distribution: none` does not.
   mutating func readDistribution(_ text: Located<String>, acceptsNone: Bool = false) -> Bool {
     guard let tool = ManagingTool(option: text.value),
       acceptsNone || ![.etcd, .other].contains(tool)
@@ -289,6 +295,8 @@ package struct DescriptionReader {
   /// Returns whether a key ends in a noun for something other than machines, as `clients` and `etcd_settings`
   /// do. A key such as `master_config` may still have one mapping for each machine.
   private func namesOtherThings(_ entry: Entry, _ keyTerms: KeyTerms) -> Bool {
+    // The last word must be a filler, such as `settings`. `etcd_cluster`, `master_list` and
+    // `etcd_ha` end in one too, but do list machines.
     guard keyTerms.hasOnlySubjectsAndFillers,
       let noun = KeyTerms.words(of: entry.key.text).last?.inLowercase,
       KeyTerms(noun)?.terms.allSatisfy({ $0 == .filler }) == true,

@@ -25,7 +25,8 @@ extension DescriptionReading {
     return Claim(.weak, "`\(typo)` may be a misspelling", step: "correct `\(typo)` to `\(meant)`")
   }
 
-  /// The evidence of the valid spec keys, which holds in a scan as it does for a named file.
+  /// How strongly the keys of haplan's own format, such as `controlPlane`, suggest that the file is
+  /// a spec without its header.
   private var claimFromSpecKeys: Claim? {
     let spec = description.spec
     let isValid = description.isPlainSpec && spec.unknownCount == 0
@@ -59,7 +60,7 @@ extension DescriptionReading {
   /// An unread key that would be about the control plane or etcd if it were spelled right.
   private var misspelledKey: (typo: String, meant: String)? {
     unread.prefix(Self.maxExamined).flatMap(\.leaves).firstResult { leaf in
-      guard KeyTerms(leaf.key.text) == nil, let meant = KeyTerms.corrected(leaf.key.text),
+      guard !KeyTerms.isKnown(leaf.key.text), let meant = KeyTerms.corrected(leaf.key.text),
         let terms = KeyTerms(meant)
       else { return nil }
 
@@ -113,6 +114,8 @@ extension DescriptionReading {
       isPlausible ? .plausible : .weak, "\(evidence), but nothing specific to Kubernetes")
   }
 
+  /// The claim for a file with etcd but no control-plane nodes. Other products use etcd too, so it
+  /// needs a lease, or a sign of Kubernetes together with machines or leader election.
   private var claimFromEtcdAlone: Claim? {
     let claim = Claim(.plausible, "it has etcd")
     if hasLease { return claim }
@@ -209,7 +212,7 @@ extension DescriptionReading {
   private var hasNonKubernetesMachines: Bool {
     description.workers == nil
       && unread.contains { part in
-        KeyTerms(part.key.text) == nil
+        !KeyTerms.isKnown(part.key.text)
           && ["count", "replicas", "hosts", "nodes"].contains { part.value[$0] != nil }
       }
   }

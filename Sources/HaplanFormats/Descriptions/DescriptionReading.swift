@@ -2,7 +2,8 @@ package import ClusterModel
 package import FormatSupport
 package import Syntax
 
-/// One description with its fragment and its remainder.
+/// The result of reading one description: its facts, its problems and the text that was not
+/// understood.
 package struct DescriptionReading {
   package let cluster: DescribedCluster
   package let part: ClusterFragment
@@ -29,6 +30,7 @@ package struct DescriptionReading {
     self.cluster = cluster
     part = cluster.fragment(facts)
 
+    // Find the text that no fact came from. A fully valid spec has no `entries` to check.
     let remainder = Remainder(
       of: description.entries, used: description.entries.isEmpty ? [] : cluster.usedText(of: part),
       machines: cluster.lists.values.flatMap(\.machines))
@@ -75,6 +77,7 @@ package struct DescriptionReading {
 
     let isAboutMachines = ClusterSpecReader.machineKeys.contains(rejected.path[0])
     guard isAboutMachines || rejected.path == ["requirements"] else { return false }
+    // `.unreadKey(nil)` is a mark without a concern, which produces no warning.
     return marks.contains { rejected.covers($0.span) && $0.kind != .unreadKey(nil) }
   }
 
@@ -155,7 +158,7 @@ package struct DescriptionReading {
   private var unknownColumnMarks: [TextMark] {
     let columns = cluster.description.unusedColumns.filter {
       !HarmlessKeys.contains($0) && ServerColumn(heading: $0.key.text) == nil
-        && KeyTerms($0.key.text) == nil
+        && !KeyTerms.isKnown($0.key.text)
     }
     return columns.compactMap(\.key.located).map(TextMark.init(unread:))
   }

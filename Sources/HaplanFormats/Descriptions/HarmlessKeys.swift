@@ -43,7 +43,7 @@ enum HarmlessKeys {
     let key = entry.key.text
     // A key that only holds a YAML anchor counts wherever an alias refers to it.
     let isAnchor =
-      (key.hasPrefix("_") || key.hasPrefix(".")) && entry.value.span != entry.value.bodySpan
+      (key.hasPrefix("_") || key.hasPrefix(".")) && entry.value.hasAnchorOrTag
     if key.hasPrefix("x-") || isAnchor { return true }
 
     // A flag or a requirement matters, whatever other words it has.

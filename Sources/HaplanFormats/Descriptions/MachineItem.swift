@@ -41,26 +41,37 @@ struct MachineItem {
       && roles.allSatisfy { $0 == .worker }
   }
 
-  /// Returns the items of a list, a mapping of hosts, or a string of several hosts. `skipped` has the
-  /// locations of the keys to ignore.
-  static func items(of node: DataNode, areServers: Bool = false, skipping skipped: Set<Span> = [])
+  /// Returns one item for each machine in `[m1, {name: m2}]`, `{m1: 10.0.0.1}` or `m1, m2`. Each
+  /// machine records where it is written in `origins`, so that a fix can edit it.
+  ///
+  /// - Parameters:
+  ///   - node: The list, mapping or string.
+  ///   - isInServerList: Whether the items are rows of a server inventory, whose keys are read as
+  ///     column headings.
+  ///   - skipped: The locations of keys, such as `runs`, that `ClusterSpecReader` has already read.
+  ///     A spec gives its machines as a list, so the other two forms do not need this.
+  static func items(
+    of node: DataNode, isInServerList: Bool = false, skipping skipped: Set<Span> = []
+  )
     -> [MachineItem]
   {
     switch node.kind {
     case .sequence:
       return node.children.compactMap { child in
-        // An entry such as `- m1: 10.0.0.1` has the name as its key.
+        // If the only key is not a known word, it is the machine's name: `- m1: 10.0.0.1`, but not
+        // `- ip: 10.0.0.1`.
         let namedEntry =
-          child.count == 1 ? child.entries.first { KeyTerms($0.key.text) == nil } : nil
+          child.count == 1 ? child.entries.first { !KeyTerms.isKnown($0.key.text) } : nil
         var item = MachineItem(
-          namedEntry?.value ?? child, named: namedEntry?.key.located, isServer: areServers,
+          namedEntry?.value ?? child, named: namedEntry?.key.located,
+          isInServerList: isInServerList,
           skipping: skipped)
         item?.machine.origins = [.item(of: node, key: nil, child)]
         return item
       }
     case .mapping:
       return node.entries.compactMap { key, value in
-        var item = MachineItem(value, named: key.located, isServer: areServers)
+        var item = MachineItem(value, named: key.located, isInServerList: isInServerList)
         item?.machine.origins = [.item(of: node, key: key, value)]
         return item
       }
@@ -77,15 +88,15 @@ struct MachineItem {
   /// Reads a mapping of fields, a role or a host. `name` is the item's key, as in `m1: master`. Returns
   /// `nil` if there is neither a key nor a usable value.
   init?(
-    _ node: DataNode, named name: Located<String>?, isServer: Bool = false,
+    _ node: DataNode, named name: Located<String>?, isInServerList: Bool = false,
     skipping skipped: Set<Span> = []
   ) {
     machine = .init(span: name?.span ?? node.valueSpan)
     span = name?.span.union(node.span) ?? node.span
     if let name { identify(by: name, isName: true) }
     if node.kind == .mapping {
-      let fields = isServer ? readColumns(of: node) : Array(node.entries)
-      readFields(fields.filter { !skipped.contains($0.key.span) }, isServer: isServer)
+      let fields = isInServerList ? readColumns(of: node) : Array(node.entries)
+      readFields(fields.filter { !skipped.contains($0.key.span) }, isInServerList: isInServerList)
       machine.span = machine.label?.span ?? node.span
     } else if name != nil, Self.namesRole(node) {
       readRoles(node)
@@ -98,7 +109,8 @@ struct MachineItem {
 
   // MARK: Names and addresses
 
-  /// Records a name or an address. `isName` is set for a text that is certainly a name, and so may have spaces.
+  /// Records a text as the machine's name (`m1`) or address (`10.0.0.1`), and reports a malformed
+  /// one (`m1 m2`, `10.0.1`). `isName` skips those checks for a text that is certainly a name.
   private mutating func identify(by written: Located<String>, isName: Bool = false) {
     if !isName, !Placeholder.isUnknown(written.value),
       written.value.contains(where: { $0 == " " || $0 == "," })
@@ -141,8 +153,10 @@ struct MachineItem {
 
   // MARK: Fields
 
-  /// Reads the name first and a private address next, so that the order of keys makes no difference.
-  private mutating func readFields(_ entries: [Entry], isServer: Bool = false) {
+  /// Reads a machine's fields, and keeps the rest in `otherFields`. The first name and address
+  /// usually win, so the fields are read in a fixed order: `name`, private addresses, other
+  /// addresses, keys such as `hostname`, then all others.
+  private mutating func readFields(_ entries: [Entry], isInServerList: Bool = false) {
     func rank(_ field: Entry) -> (Int, String) {
       let key = field.key.text.inLowercase
       if key == "name" { return (0, key) }
@@ -157,7 +171,8 @@ struct MachineItem {
     let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
     for (field, _) in fields {
       let isRead =
-        !isDoubtful(field) && (readStatusOrDomain(field, isServer: isServer) || read(field))
+        !isDoubtful(field)
+        && (readStatusOrDomain(field, isInServerList: isInServerList) || read(field))
       if !isRead { otherFields.append(field) }
     }
   }
@@ -172,11 +187,12 @@ struct MachineItem {
     return IPAddress.parse(text.value) == nil
   }
 
-  private mutating func readStatusOrDomain(_ field: Entry, isServer: Bool) -> Bool {
+  /// Reads a field such as `status: retired` or `rack: r1`, and returns whether it was one.
+  private mutating func readStatusOrDomain(_ field: Entry, isInServerList: Bool) -> Bool {
     guard let key = field.key.located else { return false }
     // Outside a server list, `host` is the hypervisor only if it is a plain name beside an address:
     // `{ip: 10.0.0.1, host: esx1}`.
-    if !isServer, key.value.inLowercase == "host" {
+    if !isInServerList, key.value.inLowercase == "host" {
       guard machine.address != nil else { return false }
       let isAddress = field.value.located.flatMap { HostReference($0).host } != nil
       if isAddress { return false }
@@ -292,6 +308,7 @@ struct MachineItem {
       isWitness = isOn.value
       machine.evidence.append(isOn.span)
     } else if keyTerms.hasOnly(.machines, .role, .enabled), !keyTerms.subjects.isEmpty {
+      // The key is a role, as in `master: true` or `runs_etcd: false`.
       statesRole = true
       if isOn.value {
         roles += keyTerms.subjects

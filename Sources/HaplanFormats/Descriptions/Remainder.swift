@@ -60,11 +60,12 @@ package struct Remainder {
 
     // A template is checked where an alias refers to it.
     let isExtensionKey = entry.key.text.hasPrefix("x-") && !isKeyUsed
-    let hasAnchorOrTag = entry.value.span != entry.value.bodySpan
-    if isExtensionKey || (hasAnchorOrTag && HarmlessKeys.contains(entry)) { return }
+    if isExtensionKey || (entry.value.hasAnchorOrTag && HarmlessKeys.contains(entry)) { return }
 
     var inner = outer
     inner.terms = outer.terms + (terms ?? KeyTerms())
+    // An unknown key that was used is a name, as in `m1: {zone: a}`, and stays out of the reported
+    // path.
     let namesMachineOrDomain = isKeyUsed && !isKnownKey
     if namesMachineOrDomain {
       usedCount += 1

@@ -47,7 +47,7 @@ struct SuggestedYAML {
   /// The terms of the key and of the keys above it.
   private var pathTerms: KeyTerms { context.terms + keyTerms }
   private var role: MachineEdit.List? { MachineEdit.List(pathTerms.subject) }
-  private var isInMachineList: Bool { context.list != nil }
+  private var isInMachineList: Bool { context.isInMachineList }
   private var isNumber: Bool { value.number != nil }
   private var isAboutBalancers: Bool { role == .balancers }
   private var isAboutEtcd: Bool { role == .members }
@@ -85,7 +85,7 @@ struct SuggestedYAML {
       (keyTerms.has(.machines) && !isInMachineList) || keyTerms.namesClusterPart
       || keyTerms.has(.enabled)
     // Under an unknown key, a string such as `vault: {host: v1}` is probably about something else.
-    let isInKnownSection = context.path.last.map { KeyTerms($0) != nil } ?? true
+    let isInKnownSection = context.path.last.map { KeyTerms.isKnown($0) } ?? true
     return namesMachines && (isInKnownSection || isNumber || value.kind != .scalar)
   }
 

@@ -22,6 +22,7 @@ struct TextRanges {
   }
 
   private func firstRange(overlapping span: Span) -> Range<Int>? {
+    // Binary search for the first range that ends after the span starts.
     var low = 0
     var high = ranges.count
     while low < high {
@@ -33,6 +34,9 @@ struct TextRanges {
 }
 
 extension DataNode {
+  /// Whether a YAML anchor or tag precedes the value, as in `common: &base`.
+  var hasAnchorOrTag: Bool { span != bodySpan }
+
   /// The locations of the scalar values at any depth, apart from those under harmless keys.
   var valueSpans: [Span] {
     if kind == .scalar { return [span] }

@@ -75,12 +75,12 @@ extension UnreadPart {
 
   private var mayListMachines: Bool {
     let all = context.terms + (terms ?? KeyTerms())
-    return context.list != nil || [.machines, .witness, .learner].contains(where: all.has)
+    return context.isInMachineList || [.machines, .witness, .learner].contains(where: all.has)
   }
 
   /// Returns whether an entry outside the lists of machines refers to one of them.
   private func namesMachine(among names: HostTable) -> Bool {
-    guard context.list == nil else { return false }
+    guard !context.isInMachineList else { return false }
     let texts = [key.text] + value.oneOrMore.map(\.value) + context.path.suffix(1)
     return texts.contains { names.contains(HostName.addressKey($0)) }
   }
@@ -96,7 +96,7 @@ extension UnreadPart {
     }
 
     // A switch such as `taint_masters: true` lists no machines.
-    let hasUnknownWords = KeyTerms(key.text) == nil
+    let hasUnknownWords = !KeyTerms.isKnown(key.text)
     if hasUnknownWords, value.boolean != nil, terms.subject == .controlPlane {
       return nil
     }
@@ -116,7 +116,7 @@ extension UnreadPart {
       return keyTerms.has(.count) && value.number == known.counts[.nodes]
     case nil:
       // If the control-plane nodes are known, a node pool without a role holds workers.
-      guard known.counts[.nodes] != nil, context.list == nil, !keyTerms.has(.role) else {
+      guard known.counts[.nodes] != nil, !context.isInMachineList, !keyTerms.has(.role) else {
         return false
       }
       let namesOnlyWorkers = RoleWords.roles(inName: value.text).allSatisfy { $0 == .worker }
@@ -167,7 +167,7 @@ extension UnreadPart {
   /// The correct spelling, if the key or the kind of load balancer in the value has a typo.
   var spellingHint: TextMark.Hint? {
     if let respelledRequirementKey { return .spelling(respelledRequirementKey) }
-    if KeyTerms(key.text) != nil {
+    if KeyTerms.isKnown(key.text) {
       // The key is spelled correctly, so the typo may be in the value: `type: haprxy`.
       let kinds = LoadBalancer.Kind.allCases.map(\.rawValue).filter {
         $0.count > 3 && $0 != value.text
@@ -185,11 +185,12 @@ extension UnreadPart {
     return meant == dashed ? nil : meant.map(TextMark.Hint.spelling)
   }
 
-  /// Returns whether the value would say something about the cluster under another key.
+  /// Returns whether the entry would matter under the corrected `key`, so that the correction is
+  /// worth suggesting, as `masters` is for `mastrs: 3`.
   private func wouldBeRead(as key: String) -> Bool {
     guard let terms = KeyTerms(key) else { return false }
     if terms.has(.version) { return true }
-    if context.list != nil, !terms.hasOnlySubjectsAndFillers { return true }
+    if context.isInMachineList, !terms.hasOnlySubjectsAndFillers { return true }
     if terms.has(.machines), value.kind != .scalar { return true }
 
     // `balance: roundrobin` is not a typo for `balancer`: the value is neither a host nor a product.

@@ -23,8 +23,9 @@ extension UnreadPart {
 
   /// Returns example YAML if the entry gives a machine's state, or a failure domain that several machines share.
   func stateOrDomainExample(namesMachine: Bool, isValueRepeated: Bool) -> String? {
+    // In `racks: {r1: [m1, m2]}`, the meaning is in a key above the entry that names the machines.
     let keys = (namesMachine ? context.path : []) + [key.text]
-    if namesMachine || context.list != nil, statesTrouble(under: keys) {
+    if namesMachine || context.isInMachineList, statesTrouble(under: keys) {
       return SuggestedYAML.stateExample
     }
 
@@ -55,7 +56,7 @@ extension UnreadPart {
   /// Returns whether an entry that names no machine may give a failure domain that several share. In a
   /// list of machines, that takes a repeated value that is not a role.
   private func placesSeveralMachines(isValueRepeated: Bool) -> Bool {
-    if context.list != nil { return isValueRepeated && RoleWords.roles(in: value.text) == nil }
+    if context.isInMachineList { return isValueRepeated && RoleWords.roles(in: value.text) == nil }
     // A key beside a count of machines applies to them all. One shared rack matters, unlike one
     // shared `linked` domain, such as a region.
     return MachineEdit.List(context.terms.subject) == .nodes

@@ -18,7 +18,7 @@ extension UnreadPart {
     if entry.value.isNull {
       // An unknown key may be a host with a port, as in `{lb:6443}`, or an IPv6 address.
       let hasPort = (Int(afterColon) ?? 0) >= 80
-      if KeyTerms(key) == nil, hasPort || IPAddress.parse(node.text) != nil { return nil }
+      if !KeyTerms.isKnown(key), hasPort || IPAddress.parse(node.text) != nil { return nil }
     } else {
       // A string such as `etcd:2379` is valid, so only the key of a count, a type or a timing is a typo.
       guard let terms = KeyTerms(key) else { return nil }
@@ -62,7 +62,7 @@ extension UnreadPart {
 
   /// Whether the value is a string or empty, and is neither in a command line nor in a list of machines.
   private var isStandaloneText: Bool {
-    guard flag == nil, context.list == nil else { return false }
+    guard flag == nil, !context.isInMachineList else { return false }
     return value.kind == .scalar && value.number == nil && value.boolean == nil
   }
 

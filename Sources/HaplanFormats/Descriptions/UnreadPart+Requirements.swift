@@ -19,7 +19,7 @@ extension UnreadPart {
       guard lowercase.count > 4 else { return nil }
       let isKnown =
         Self.goalWords.contains(lowercase) || DescriptionReader.isSurvivalVerb(lowercase)
-        || KeyTerms(word) != nil
+        || KeyTerms.isKnown(word)
       let maxTypos = lowercase.count > 8 ? 2 : 1
       guard !isKnown,
         let meant = Spelling.nearest(to: lowercase, among: Self.goalWords, most: maxTypos)
@@ -54,8 +54,9 @@ extension UnreadPart {
     return isAboutFailures ? survivalConcern(stated: stated) : otherRequirementConcern
   }
 
-  /// Returns the concern about failures to tolerate. There is no concern if an entry such as
-  /// `zone_redundant: true`, without a verb such as `survive`, only repeats a stated requirement.
+  /// Returns a warning that suggests the equivalent requirement, such as `survive: [1 zone]` for
+  /// `zone_redundant: true`. Returns `nil` if `stated` already has that requirement, and the entry
+  /// adds neither a condition nor a verb such as `survive`.
   private func survivalConcern(stated: Requirements?) -> TextMark.Concern? {
     let goal = [Requirements.Failures(className: domainType ?? "machine", count: failureCount)]
     // `upgrade: 1 zone` and `upgrade: {zone: 1}` add a condition to those failures.

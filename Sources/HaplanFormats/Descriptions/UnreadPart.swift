@@ -11,6 +11,8 @@ package struct UnreadPart {
     var terms = KeyTerms()
     /// The list of machines that the part is in.
     var list: DataNode?
+
+    var isInMachineList: Bool { list != nil }
   }
 
   let key: DataNode
@@ -31,12 +33,12 @@ package struct UnreadPart {
   }
 
   /// Whether the key is a column of a server list, which needs no path.
-  private var isColumn: Bool { context.list != nil && context.path == ["servers"] }
+  private var isColumn: Bool { context.isInMachineList && context.path == ["servers"] }
 
   /// The place to report: the value if the key is known, and otherwise the key.
   var span: Span {
     if let flag { return flag.span }
-    return value.isNonEmptyScalar && KeyTerms(key.text) != nil ? value.valueSpan : key.span
+    return value.isNonEmptyScalar && KeyTerms.isKnown(key.text) ? value.valueSpan : key.span
   }
 
   /// Whether the key is about machines, their placement, latency, failover or a requirement.
