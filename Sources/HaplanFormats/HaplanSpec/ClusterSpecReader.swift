@@ -2,10 +2,15 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// Reads the keys of a spec into a fragment, expanding shorthands. With a header, it gets the whole
-/// document, and skips what `ShapeCheck` has reported. Without one, it gets the `SpecKeys`.
+/// Reads the keys of a spec into a fragment, expanding shorthands.
+///
+/// If the spec has a header (`apiVersion` and `kind`), the reader gets the whole document, and
+/// silently skips invalid values, which `ShapeCheck` has reported. Otherwise it gets only the valid
+/// keys, from `SpecKeys`.
 struct ClusterSpecReader {
+  /// Collects the problems that the reader reports.
   let facts: FactReader
+  /// The facts about the cluster that have been read so far.
   @CopyOnWrite var part: ClusterFragment
 
   /// Returns the fragment for a `Cluster` document.
@@ -108,7 +113,8 @@ struct ClusterSpecReader {
     }
   }
 
-  /// Marks the lists named in `partial` as incomplete.
+  /// Reads `partial: [nodes, members]`, which says that the cluster may have more of these than the
+  /// spec lists. A `…StatedAt` property is the location of a complete list, so it is cleared.
   private mutating func markPartial(_ names: DataNode?) {
     let partial = (names?.texts ?? []).compactMap { PartialList(rawValue: $0.value) }
     if partial.contains(.nodes) {
@@ -119,8 +125,9 @@ struct ClusterSpecReader {
     if partial.contains(.loadBalancers) { part.stated.balancersStatedAt = nil }
   }
 
-  /// Marks the lists named in `seen` as inferred from other files, so that their length is not a
-  /// stated count.
+  /// Reads `seen: [nodes, members]`, which says that these lists only have the machines found in
+  /// other files. Their length is then not a stated count. Unlike `partial`, this does not indicate
+  /// that there are more.
   private mutating func markSeen(_ names: DataNode?) {
     let seen = (names?.texts ?? []).compactMap { SeenList(rawValue: $0.value) }
     if seen.contains(.nodes) { part.nodesStatedAt = nil }
@@ -159,6 +166,7 @@ struct ClusterSpecReader {
   /// Reads the nodes of `controlPlane` from its `nodes` list, or generates them from `count` or `zones`.
   private mutating func readNodes(_ node: DataNode) {
     if let list = node.entry("nodes"), list.value.kind == .sequence {
+      // For an empty list, the location covers all of `nodes: []` rather than just the key.
       part.nodesStatedAt =
         list.value.count == 0 ? list.key.span.union(list.value.span) : list.key.span
       for item in list.value.items { readNode(item) }
@@ -168,7 +176,7 @@ struct ClusterSpecReader {
       checkCountsMatchList(
         in: node, "controlPlane", beside: ("nodes", part.nodes.count, list.key.span))
       checkUnique(part.nodes.map { Located($0.name, $0.span) }, "node")
-    } else if let (slots, statedAt) = counted(node, "controlPlane") {
+    } else if let (slots, statedAt) = expandCount(in: node, section: "controlPlane") {
       part.nodes = slots.enumerated().map { index, slot in
         var fact = NodeFact(name: "master-\(index + 1)", span: slot.span)
         fact.domains = slot.domains
@@ -223,12 +231,14 @@ struct ClusterSpecReader {
   /// Generates the load balancers for a shorthand such as `{kind: haproxy, count: 2, vip: 10.0.0.9}`.
   private mutating func expandBalancers(_ node: DataNode) {
     let kind = node["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
-    var slots = counted(node, "loadBalancers")?.slots ?? []
+    var slots = expandCount(in: node, section: "loadBalancers")?.slots ?? []
 
+    // `{kind: haproxy}` or `{vip: 10.0.0.9}` shows that there is at least one load balancer.
     let isUncounted = node["count"] == nil && node["zones"] == nil
     if isUncounted, let detail = node["kind"] ?? node["vip"] {
       slots = [(span: detail.span, domains: [])]
-      // One entry stands for every instance of kube-vip or a managed service. Otherwise the number is unknown.
+      // One entry represents every instance of kube-vip or a managed service. For any other kind,
+      // there may be more machines, so the list is not complete.
       if kind.isSelfHosted, kind != .kubeVIP { part.stated.balancersStatedAt = nil }
     }
 
@@ -258,6 +268,7 @@ struct ClusterSpecReader {
       fact.backends = Located(list.texts.map { BackendFact(text: $0, entry: $0.span) }, list.span)
     }
 
+    // If the fragment is only a part of the cluster, another file may list the node.
     if let node = fact.node, part.isWhole, !part.nodes.contains(where: { $0.name == node.value }) {
       facts.report(
         "load balancer \(fact.name) is on node `\(node.value)`, which is not listed in "

@@ -16,16 +16,19 @@ package enum HaplanFormat: Format {
     input.outline.has(group: "haplan.dev/")
   }
 
-  /// Returns whether a document is a spec or a plan request, rather than a description.
+  /// Returns whether a document is a spec or a plan request, which must follow a schema. The
+  /// alternative is a description: a cluster in the user's own words, such as `masters: 3`, which
+  /// may have haplan's `apiVersion` too.
   static func isSpec(_ root: DataNode) -> Bool {
     guard root["apiVersion"]?.text.hasPrefix("haplan.dev/") == true else { return false }
     if root["spec"] != nil || root["kind"]?.text == planRequest { return true }
     guard root["kind"] != nil, case .object(let spec) = ClusterSchema.spec else { return false }
 
-    // A document with a kind is a faulty spec, unless it has a key that only a description can have.
+    // The document has a `kind` but no `spec`. It is a faulty spec, unless it has a key that only a
+    // description can have.
     let specKeys = ["apiVersion", "kind", "metadata"] + spec.keys.map(\.name)
     func isDescriptionOnly(_ key: String) -> Bool {
-      guard !specKeys.contains(key), KeyTerms(key) != nil else { return false }
+      guard !specKeys.contains(key), KeyTerms.recognizes(key) else { return false }
       let isTypoOfSpec = Spelling.nearest(to: key, among: ["spec"]) != nil
       return !isTypoOfSpec
     }
@@ -49,12 +52,14 @@ package enum HaplanFormat: Format {
 
       let problems = ShapeCheck.problems(of: root, shape: ClusterSchema.document, name: "")
       facts.add(problems)
+      // Read even a document that is about to be dropped, because reading reports more problems.
       let part = ClusterSpecReader.read(root, facts)
       guard kind == ClusterSchema.kind, let spec = root["spec"], spec.kind == .mapping else {
         return []
       }
 
-      // A spec with sources is kept, so that those files remain one cluster.
+      // `sources` lists other files of the cluster. Even a faulty spec is kept then, so that those
+      // files remain one cluster.
       if !part.sources.isEmpty { return [part] }
       return affectTopology(problems, spec) ? [] : [part]
     }

@@ -107,8 +107,9 @@ package struct RequirementsReader {
 
   private static func count(in word: String) -> Int? { Int(word) ?? countWords[word] }
 
-  /// Returns the class that a noun names. One word may be any failure-domain type, but several must be a
-  /// component type, as `API servers` is.
+  /// Returns the failure class for the words after a count: `zone` for `zones`, or `api-server` for
+  /// `API servers`. Any single word is accepted, because users name their own failure-domain types.
+  /// Several words must name a built-in class, or the result is `nil`.
   private static func className(of words: ArraySlice<String>, count: Int) -> String? {
     let name = words.joined(separator: "-")
     let singular = name.hasSuffix("s") ? String(name.dropLast()) : name
@@ -130,6 +131,7 @@ package struct RequirementsReader {
     "voting-member": .etcdMember, "etcd-voting-member": .etcdMember,
   ]
 
+  /// Reads `duringMaintenance: {node: 1}`: the failures to survive while a node is drained.
   private mutating func readMaintenance(_ node: DataNode?) -> Located<[Requirements.Failures]>? {
     guard let node, node.kind == .mapping else { return nil }
     return Located(readFailures(in: node), node.span)
@@ -166,6 +168,7 @@ package struct RequirementsReader {
       (0...100).contains(integer), whole.allSatisfy(\.isNumber)
     else { return nil }
     let fraction = digits.count == 2 ? String(digits[1]) : ""
+    // The limit on digits keeps the integer arithmetic below from overflowing.
     guard fraction.utf8.count <= 15, fraction.utf8.allSatisfy(\.isDigit) else {
       return nil
     }
@@ -191,6 +194,7 @@ package struct RequirementsReader {
   /// Parses a Go duration into nanoseconds, allowing a leading number of days: `180d`, `1d12h`.
   static func duration(_ text: String) -> Int64? {
     guard let dayUnit = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
+    // The limit keeps the nanoseconds within `Int64`.
     guard let days = Double(text[..<dayUnit]), days >= 0, days < 100_000 else { return nil }
 
     let nanosecondsPerDay = 86_400_000_000_000.0
@@ -247,6 +251,7 @@ package struct RequirementsReader {
     }
 
     guard let uptime, let repair, uptime + repair > 0 else {
+      // A mapping with neither key is valid, because it may only have `events`.
       if node["mtbf"] != nil || node["mttr"] != nil {
         problems.report("\(name) needs both mtbf and mttr, or unavailability", node.span)
         hasRejectedRate = true

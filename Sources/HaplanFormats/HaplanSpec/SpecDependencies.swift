@@ -21,6 +21,7 @@ extension ClusterSpecReader {
     func areOnSeveralMachines(_ replicas: [Dependency.Replica]) -> Bool {
       replicas.count { $0.machine != nil } > 1
     }
+    // Only a webhook whose outage rejects requests can take a service down.
     let blockingWebhooks = part.stated.webhooks.filter { $0.failsClosed && !$0.blocks.isEmpty }
     let webhooks = blockingWebhooks.filter { areOnSeveralMachines($0.replicas ?? []) }
     let dependencies = part.stated.dependencies.filter { areOnSeveralMachines($0.replicas) }

@@ -15,11 +15,13 @@ extension ClusterSpecReader {
     guard node.kind == .mapping else { return }
 
     part.topology = node.choice("topology")
-    let (members, statedAt) = readMembers(node, prefix: "etcd", topology: part.topology?.value)
+    let (members, statedAt) = readMembers(node, etcdName: "etcd", topology: part.topology?.value)
     part.members = members
     if let statedAt {
       part.memberList = .complete(statedAt)
     } else {
+      // Without a list or count, stacked etcd has one member per node. Any other has an unknown
+      // number.
       part.memberList = part.topology?.value == .stacked ? .onEachNode : .partial
     }
 
@@ -34,18 +36,19 @@ extension ClusterSpecReader {
     var fact = OverrideFact(name: name.value, span: name.span)
     fact.resources = item["resources"]?.texts ?? []
     fact.topology = item.choice("topology")
-    let (members, statedAt) = readMembers(item, prefix: name.value, topology: fact.topology?.value)
+    let (members, statedAt) = readMembers(
+      item, etcdName: name.value, topology: fact.topology?.value)
     fact.members = members
     if let statedAt { fact.memberList = .complete(statedAt) }
     part.overrides.append(fact)
   }
 
   /// Reads members given as a list, a count or counts per zone. `statedAt` is `nil` if there is
-  /// none of these. `prefix` is `etcd` or the name of an override, for use in messages.
+  /// none of these. `etcdName` is `etcd` or the name of an override, for use in messages.
   private mutating func readMembers(
-    _ node: DataNode, prefix: String, topology: EtcdCluster.Topology?
+    _ node: DataNode, etcdName: String, topology: EtcdCluster.Topology?
   ) -> (members: [MemberFact], statedAt: Span?) {
-    let key = prefix == "etcd" ? "etcd" : "etcd override \(prefix)"
+    let key = etcdName == "etcd" ? "etcd" : "etcd override \(etcdName)"
     if let list = node.entry("members"), list.value.kind == .sequence {
       var members: [MemberFact] = []
       for item in list.value.items.prefix(ClusterSchema.maxListCount) {
@@ -59,7 +62,7 @@ extension ClusterSpecReader {
       return (members, list.key.span)
     }
 
-    guard let (slots, statedAt) = counted(node, key) else { return ([], nil) }
+    guard let (slots, statedAt) = expandCount(in: node, section: key) else { return ([], nil) }
     if topology == .stacked { checkStackedMemberCount(slots.count, statedAt) }
     let members = slots.map { slot in
       var fact = MemberFact(span: slot.span)
@@ -92,6 +95,7 @@ extension ClusterSpecReader {
     fact.node = item.located("node")
     fact.isLearner = item["learner"]?.bool() ?? false
     fact.isStarted = item["started"]?.bool() ?? true
+    // Flags belong to a machine. Without `node`, the member's name is also that of its machine.
     if let machine = fact.node ?? fact.name {
       readFlags(of: item, component: .etcd, machines: .named(machine.value))
     }

@@ -37,7 +37,8 @@ extension ClusterSpecReader {
       entrySpan: entry.key.span.union(entry.value.span))
   }
 
-  /// Returns a flag's value, which is not usable text if it is too long a list, withheld or a placeholder.
+  /// Returns the value that a flag's text represents. That is the text itself, unless it is a list
+  /// with too many items, a withheld secret or an unresolved placeholder.
   private static func value(_ text: String) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text) { return limited }
     if Flag.Value.isWithheld(text) { return .withheld }
@@ -93,7 +94,8 @@ extension ClusterSpecReader {
     return domains
   }
 
-  /// Returns whether the name is a valid failure-domain type, and reports it otherwise.
+  /// Returns whether the name is a valid failure-domain type, and reports it otherwise. The
+  /// built-in failure classes, such as `node` and `machine`, are reserved.
   func checkDomainType(_ level: Located<String>) -> Bool {
     guard FailureClass.names.contains(level.value) else { return true }
     facts.report(
@@ -103,14 +105,14 @@ extension ClusterSpecReader {
   }
 
   /// Expands `zones: {a: 2, b: 1}` or `count: 3` into one slot per machine, and returns them with
-  /// the span of the setting. `key` names the section in messages.
-  mutating func counted(
-    _ node: DataNode, _ key: String
+  /// the span of the setting. `section` is the name of `node` in messages.
+  mutating func expandCount(
+    in node: DataNode, section: String
   ) -> (slots: [(span: Span, domains: [FailureDomain])], statedAt: Span)? {
     let count = node["count"]
     if let zones = node["zones"], zones.kind == .mapping {
       let slots = expand(zones: zones).map { zone in (span: zone.span, domains: [zone]) }
-      if let count { compareCount(count, slots.count, "\(key).zones", zones.span) }
+      if let count { compareCount(count, slots.count, "\(section).zones", zones.span) }
       return (slots, zones.span)
     }
 
@@ -156,7 +158,8 @@ extension ClusterSpecReader {
       related: [.init("\(actual) listed here", span)])
   }
 
-  /// Reports a `count` or `zones` that conflicts with an explicit list.
+  /// Reports a `count` or `zones` that conflicts with an explicit list. `count: 3` may accompany a
+  /// list of three, but `zones` may never accompany one. `key` is the name of `node` in messages.
   mutating func checkCountsMatchList(
     in node: DataNode, _ key: String, beside list: (name: String, count: Int, span: Span)
   ) {
@@ -198,7 +201,7 @@ extension ClusterSpecReader {
     }
 
     let placeholders = (endpointAndMachineAddresses + urls).filter { address in
-      Placeholder.find(in: address.value).contains { !$0.kind.hidesValue }
+      Placeholder.find(in: address.value).contains { $0.kind == .documentationAddress }
     }
     if placeholders.isEmpty { return }
     part.stated.marks += placeholders.uniqued(by: \.span).map {
@@ -235,7 +238,9 @@ extension DataNode {
 }
 
 extension Flag {
-  /// Creates a comma-separated flag whose value is written as a list, or returns `nil` if it is not.
+  /// Reads `etcd-servers: [a, b]` as `--etcd-servers=a,b`, or returns `nil` unless the entry has a
+  /// list of scalars. `value` converts the joined text. Each item is also kept in `parts`, with its
+  /// own location.
   init?(
     _ name: String, listedIn entry: (key: DataNode, value: DataNode), value: (String) -> Value
   ) {

@@ -2,11 +2,13 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// An entry that was meant for the spec's reader, which cannot use it.
+/// An entry that looks like a part of a spec but is invalid, such as `count: many`. It is ignored,
+/// and may get a warning.
 struct RejectedEntry {
   /// The key, with its value or with the one item of it that is invalid.
   let entry: DescriptionReader.Entry
-  /// The spec keys that lead to the entry, ending in the one that it has or was meant to have.
+  /// The spec keys from the top level down to the entry, such as `["etcd", "backup", "every"]`. The
+  /// last one is spelled correctly even if the entry's key is not.
   let path: [String]
   let hint: TextMark.Hint?
 
@@ -20,6 +22,8 @@ struct RejectedEntry {
     concern.isRequirement = isRequirement
     concern.value = value.tree.file.text(value.valueSpan)
 
+    // A block may span many lines, and an empty value has no text, so those are reported at the
+    // key.
     let hasCorrectKey = path.last == key.text
     let isAtValue = hasCorrectKey && value.style != .block && !value.isNull
 
@@ -41,23 +45,36 @@ struct RejectedEntry {
     path.last != "every" && path.contains(where: HarmlessKeys.contains(word:))
   }
 
+  /// Whether the value is a mapping whose keys all name something other than this control plane.
   private var listsOtherProducts: Bool {
     entry.value.kind == .mapping
       && entry.value.entries.allSatisfy { Section(key: $0.key.text) == .foreign }
   }
 
-  /// Returns whether the entry could change the verdict, and so deserves a warning. Unless the file follows
-  /// the spec's notation (`inSpec`), most keys may only share their name with a spec key.
-  func matters(inSpec: Bool) -> Bool {
+  /// Returns whether ignoring this invalid entry could change the verdict, so that the user needs a warning.
+  ///
+  /// If the file follows the spec's notation, an invalid entry is a mistake. In a free-form file, a key
+  /// such as `sources` may be the user's own, and have the name of a spec key only by chance.
+  func deservesWarning(fileFollowsSpec: Bool) -> Bool {
     if isHarmless { return false }
     let hasValue = entry.value.isNonEmptyScalar || entry.value.count > 0
     guard hasValue else { return false }
 
-    return switch path[0] {
-    case "name", "managedBy": false
-    case "profile", "assumptions", "webhooks", "dependencies": inSpec || !listsOtherProducts
-    case "requirements": inSpec || path.count > 1
-    default: inSpec
+    // The cluster's name and its managing tool do not affect which failures it survives.
+    let section = path[0]
+    if section == "name" || section == "managedBy" { return false }
+    if fileFollowsSpec { return true }
+
+    // In a free-form file, warn only if the entry was probably meant for haplan.
+    switch section {
+    case "profile", "assumptions", "webhooks", "dependencies":
+      return !listsOtherProducts
+    case "requirements":
+      // `requirements: {availability: high}` uses a key of the spec, but `requirements: [helm]` does not.
+      let isKeyInsideSection = path.count > 1
+      return isKeyInsideSection
+    default:
+      return false
     }
   }
 }

@@ -1,8 +1,11 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The valid spec keys of a cluster without a header. `ClusterSpecReader` gives them their meaning,
-/// whatever else is in the file.
+/// The valid spec keys of a cluster without a header (`apiVersion` and `kind`).
+///
+/// Such a file may mix spec keys, such as `etcd: {topology: stacked}`, with a description in the
+/// user's own words, such as `masters: 3`. So two readers share it: `ClusterSpecReader` gets
+/// `sections`, and `DescriptionReader` gets everything but `hiddenKeys`.
 struct SpecKeys {
   typealias Entry = DescriptionReader.Entry
 
@@ -23,14 +26,15 @@ struct SpecKeys {
   private(set) var unknownCount = 0
   /// Whether the sections alone cannot give the machines, because a part is invalid or elsewhere.
   private(set) var needsDescription = false
-  /// See `SpecRecovery`.
+  /// Whether a correction changed the structure of a section of machines, as by moving a key.
   private(set) var restructuresMachines = false
   /// The locations of the keys that the reader of descriptions skips.
   private(set) var hiddenKeys: Set<Span> = []
 
   init() {}
 
-  /// Returns `nil` unless the whole mapping is a valid spec.
+  /// Returns `nil` unless the whole mapping is a valid spec, with a name and at least one other
+  /// key.
   init?(whole root: DataNode) {
     guard root["name"] != nil, root.count > 1, ShapeCheck.isValid(root, shape: ClusterSchema.body)
     else { return nil }
@@ -54,10 +58,13 @@ struct SpecKeys {
     restructuresMachines = recovery.restructuresMachines
     unknownCount = part.unknown.count
     rejected =
-      recovery.unresolved + part.rejected.filter { $0.matters(inSpec: recovery.followsSpec) }
+      recovery.unresolved
+      + part.rejected.filter { $0.deservesWarning(fileFollowsSpec: recovery.followsSpec) }
 
     let entries = part.value.entries
     for entry in entries { hide(entry, written: root[entry.key.text]) }
+    // A hidden section has no other reader, so it is always kept. So is `requirements`, most of
+    // whose keys are hidden.
     let taken = entries.filter { key, _ in
       takesMachines || hiddenKeys.contains(key.span) || key.textEquals("requirements")
     }
@@ -66,12 +73,14 @@ struct SpecKeys {
     let hasInvalidMachines = part.rejected.contains {
       ClusterSpecReader.machineKeys.contains($0.path[0]) && !$0.isHarmless
     }
+    // The file has an `etcd` section, but no valid key in it gives the topology.
     let lacksTopology = !statesEtcd && root["etcd"] != nil
     needsDescription = !takesMachines || hasInvalidMachines || lacksTopology
   }
 
   subscript(key: String) -> DataNode? { sections?[key] }
 
+  /// Whether `controlPlane` counts or lists its nodes, or names the provider that runs them.
   var statesNodes: Bool {
     ["count", "zones", "nodes", "runBy"].contains { self["controlPlane"]?[$0] != nil }
   }
@@ -88,7 +97,7 @@ struct SpecKeys {
     return hiddenKeys.contains(balancers.key.span)
   }
 
-  /// The text of the valid keys and their values.
+  /// The ranges of the file that the valid keys and their values occupy.
   var text: TextRanges { TextRanges(sections?.scalarSpans ?? []) }
 
   /// Fills in the sections that this cluster lacks from `outer`, such as the defaults that all clusters of
@@ -149,7 +158,9 @@ struct SpecKeys {
   /// the section's value before its invalid parts were removed.
   private mutating func hide(_ section: Entry, written: DataNode?) {
     switch section.key.text {
-    case "name", "kubernetesVersion", "workers": break
+    case "name", "kubernetesVersion", "workers":
+      // Both readers use these.
+      break
     case "requirements":
       // The items of `survive` that a spec rejects may still be goals in a description.
       let keys = section.value.entries.map(\.key).filter { !$0.textEquals("survive") }
@@ -165,6 +176,7 @@ struct SpecKeys {
   /// Returns whether `loadBalancers` is entirely valid and needs no other key. A count or a list of names
   /// may go with a VIP or zones under other keys, but a list of mappings is self-contained.
   private static func isFullList(_ valid: DataNode, written: DataNode?) -> Bool {
+    // An empty list is self-contained too: it states that there is no load balancer.
     let hasDetails = valid.count == 0 || valid.items.contains { $0.kind == .mapping }
     guard hasDetails else { return false }
 

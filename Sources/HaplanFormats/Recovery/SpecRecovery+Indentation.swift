@@ -39,6 +39,7 @@ extension SpecRecovery {
         entries[target].value = Self.appending(entry, to: entries[target].value)
         entries.remove(at: index)
       } else {
+        // The file lacks the section, so create it.
         entries[index] = Self.wrapping(entry, inNewSection: place.key)
       }
     }
@@ -78,6 +79,7 @@ extension SpecRecovery {
     if index > 0, let above = Self.place(at: index - 1, of: entries, in: shape),
       let value = validValue(of: entry, in: above, path: path)
     {
+      // A section without a value suggests that the next line has lost its indentation.
       let wasLeftEmpty = emptyKeys.contains(above.key)
       let acceptsAnyKey = above.shape.objectShape == nil
       if acceptsAnyKey {
@@ -88,6 +90,7 @@ extension SpecRecovery {
         if wasLeftEmpty { return [above] }
         // Among arbitrary keys, as under `assumptions`, every sibling would accept the entry.
         if shape.objectShape == nil { return [above] }
+        // Descriptions use this key too, so it stays if it already has a meaning where it is.
         if Self.isInVocabulary(key) {
           let isSlip = followsSpec && !isDescribed(key, value)
           return isSlip ? [above] : []
@@ -95,8 +98,8 @@ extension SpecRecovery {
       }
     }
 
-    // Anywhere else, a key that descriptions use is not an indentation slip.
-    guard followsSpec, KeyTerms(key) == nil else { return [] }
+    // Try the other sections too, but not for a key that descriptions use, which may be intended.
+    guard followsSpec, !KeyTerms.recognizes(key) else { return [] }
     return sections(accepting: entry, among: entries, in: shape, path: path)
   }
 
@@ -252,18 +255,20 @@ extension SpecRecovery {
     let key = entry.key.text
 
     // Another section may have a key of the same name for its own purposes, so the move is only suggested.
-    guard Self.isControlPlaneSection(holder, in: shape) else {
+    guard Self.isDefinedBySchema(holder, in: shape) else {
       if Self.hasRoom(for: key, among: entries) {
         mark(entry.key, as: .ignored(section: String(holder.key.text.prefix(60))))
       }
       return false
     }
 
-    // A description may keep any section under `controlPlane`, and a count under a component.
+    // Descriptions nest on purpose: a top-level section under `controlPlane`
+    // (`controlPlane: {etcd: …}`), or a scalar under a component (`scheduler: {count: 2}`).
     let mayBeIntended = path.isEmpty ? holder.key.textEquals("controlPlane") : isScalar
     if mayBeIntended, isDescribed(key, validValue) { return false }
 
     if Self.hasRoom(for: key, among: entries) { return true }
+    // The entry conflicts with a key one level up. Only a list or mapping can be merged into it.
     if !isScalar {
       let hint = TextMark.Hint.advice("merge it into the `\(key.prefix(60))` one level up")
       unresolved.append(.init(entry: entry, path: path + [key], hint: hint))
@@ -271,9 +276,10 @@ extension SpecRecovery {
     return false
   }
 
-  /// Returns whether an entry below `holder` has no meaning there, and may be meant for `shape`.
+  /// Returns whether `entry` is out of place below `holder`, so that it may move up beside
+  /// `holder`. `shape` is the schema of the mapping that contains `holder`.
   private func mayLeave(_ holder: Entry, _ entry: Entry, in shape: Shape) -> Bool {
-    // Anything can have a name.
+    // Any section can have a `name` of its own, which is not the cluster's name.
     guard !entry.key.textEquals("name") else { return false }
 
     let holderShape = shape.valueShape(of: holder.key.text)
@@ -282,7 +288,8 @@ extension SpecRecovery {
       return Self.isStray(entry, in: inner)
     }
 
-    // Nothing below a harmless key is read or listed, so these sections would vanish there.
+    // Sections that cannot affect the control plane, such as `workers`, are skipped without a
+    // warning. Load balancers or requirements that slipped into one would be lost silently.
     if followsSpec, holder.key.textEquals("workers"), entry.key.textEquals("loadBalancers") {
       return true
     }
@@ -294,7 +301,7 @@ extension SpecRecovery {
   }
 
   /// Returns whether the schema defines a section's keys. Under `workers`, it defines only the count.
-  private static func isControlPlaneSection(_ holder: Entry, in shape: Shape) -> Bool {
+  private static func isDefinedBySchema(_ holder: Entry, in shape: Shape) -> Bool {
     shape.valueShape(of: holder.key.text) != nil && !holder.key.textEquals("workers")
   }
 
@@ -324,7 +331,8 @@ extension SpecRecovery {
     }
   }
 
-  /// Returns whether a description reads a value in the place where it is written.
+  /// Returns whether `DescriptionReader` understands a value where it is, so that it need not move.
+  /// It never understands spec-only keys, such as `runs`.
   private func isDescribed(_ key: String, _ value: DataNode) -> Bool {
     guard SpecKeys.exclusiveKeys(below: value).isEmpty else { return false }
     let spans = value.valueSpans
@@ -339,7 +347,8 @@ extension SpecRecovery {
   ) {
     var indentation = column.map { Self.indentation(moving: entry, to: $0) } ?? []
     if let mapping, mapping.isNull, !indentation.isEmpty {
-      // A fix must cover each value that it changes, and the empty value becomes a mapping.
+      // A fix must have an edit over each value that it changes. The empty value becomes a mapping,
+      // so add an edit that replaces the text around it with itself.
       let span = Span(mapping.span.file, Int(mapping.span.start) - 1, Int(mapping.span.end) + 1)
       indentation.append(Located(mapping.tree.file.text(span), span))
     }
@@ -368,7 +377,7 @@ extension SpecRecovery {
     return lines.filter { !$0.allSatisfy(\.isWhitespace) }.map { line in
       let spaces = line.prefix { $0 == UInt8(ascii: " ") }
       let width = max(0, spaces.count + column - oldColumn)
-      // The first edit covers the key, whose path changes.
+      // A fix must cover the key that it moves, so the edit of the first line includes the key.
       let end = max(spaces.endIndex, Int(entry.key.span.end))
       return Located(
         String(repeating: " ", count: width) + file.text(spaces.endIndex..<end),

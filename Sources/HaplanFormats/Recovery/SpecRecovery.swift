@@ -31,8 +31,8 @@ struct SpecRecovery {
     self.root = recover(root, as: ClusterSchema.body, path: [])
   }
 
-  /// Returns whether an entry is a `controlPlane` section, perhaps misspelled. `controlPlane: 3` and
-  /// `control_plane:` do not count.
+  /// Returns whether an entry is a `controlPlane` section, perhaps misspelled. `controlPlane: 3`
+  /// and `control_plane:` do not count, because they are the notation of a description.
   private static func isSpecStyleControlPlane(_ entry: Entry) -> Bool {
     let isSection = entry.value.kind != .scalar || entry.value.isNull
     return isSection && nearMiss(entry.key.text, among: ["controlPlane"]) != nil
@@ -55,6 +55,8 @@ struct SpecRecovery {
     }
     guard node.kind == .mapping, shape.form(for: .mapping) != nil else { return node }
 
+    // Rename keys and move them down first, so that each value is complete when it is corrected.
+    // Keys that still do not fit in a value may then move up.
     var entries = Array(node.entries)
     if let object = shape.objectShape { correctSpelling(of: &entries, in: object, path: path) }
     indentShallowKeys(of: &entries, in: shape, path: path)
@@ -67,6 +69,7 @@ struct SpecRecovery {
   }
 
   /// Returns the part of a value that would be valid under a key, once its own slips are corrected.
+  /// This is a dry run on a copy, so it records no correction.
   func trial(of value: DataNode, as shape: Shape, path: [String]) -> ValidPart {
     var scratch = self
     scratch.marks = []
@@ -93,7 +96,7 @@ struct SpecRecovery {
 
   /// Returns whether a description may use a key, so that it is not a mistake in itself.
   static func isInVocabulary(_ key: String) -> Bool {
-    KeyTerms(key) != nil || ["survive", "survives"].contains(key)
+    KeyTerms.recognizes(key) || ["survive", "survives"].contains(key)
   }
 
   // MARK: Spelling
@@ -124,10 +127,11 @@ struct SpecRecovery {
         continue
       }
 
-      // Anything else is a typo, which is reported.
+      // Anything else is a typo. It is corrected if the value confirms the guess, by being partly
+      // valid or by having keys that descriptions use. Otherwise the spelling is at most suggested.
       let isSectionWithKnownKeys =
         followsSpec && key.shape.objectShape != nil
-        && entry.value.entries.contains { KeyTerms($0.key.text) != nil }
+        && entry.value.entries.contains { KeyTerms.recognizes($0.key.text) }
       let valueSuitsKey = part.value != nil || isSectionWithKnownKeys
       if !isTaken, valueSuitsKey {
         entries[index].key = entry.key.withPlainText(key.name)
@@ -138,7 +142,9 @@ struct SpecRecovery {
     }
   }
 
-  /// Returns the only key that a word is a misspelling of.
+  /// Returns the key that a word misspells, such as `controlPlane` for `contolPlane`. The result is
+  /// `nil` if no key or several are close, or if the word looks intended, as an `x-` extension
+  /// does.
   static func nearMiss(_ word: String, among keys: [String]) -> String? {
     guard (2...32).contains(word.utf8.count), !word.hasPrefix("x-") else { return nil }
 
@@ -155,7 +161,8 @@ struct SpecRecovery {
     let isRealWord =
       KeyTerms(word)?.terms.count == 1 || HarmlessKeys.contains(word: lowercase)
       || word.last?.isNumber == true
-    // A short word with another initial is another word: `mount` is not `count`, and `bind` is not `kind`.
+    // A short word with another initial is another word: `mount` is not `count`, and `bind` is not
+    // `kind`. The key's second letter is allowed too, for typos such as `ocunt` and `ount`.
     let hasOtherInitial = key.count <= 5 && !key.prefix(2).contains { $0 == lowercase.first }
     return isRealWord || hasOtherInitial ? nil : key
   }
@@ -203,12 +210,14 @@ struct SpecRecovery {
       if node.kind == .mapping {
         part.isComplete
       } else {
+        // A requirement such as `1 zone` has a space, so `mayBeItem` would reject it.
         path.last == "survive" || list.items.allSatisfy(Self.mayBeItem)
       }
     guard looksLikeItems else { return nil }
 
     // In a description, a top-level key such as `sources` may mean anything.
-    guard followsSpec || path.count > 1 else { return nil }
+    let isInsideSection = path.count > 1
+    guard followsSpec || isInsideSection else { return nil }
 
     // A value that makes sense as a description stays as it is, unless it has a key that needs the spec's
     // reader, such as `runs` in a named node or `of` in a requirement.
@@ -238,4 +247,9 @@ struct SpecRecovery {
     let isDescriptiveWord = KeyTerms(text).map { $0.level == nil } ?? false
     return !isNumber && scalar.boolean == nil && !isDescriptiveWord
   }
+}
+
+extension KeyTerms {
+  /// Returns whether a key consists only of words that descriptions use, as `etcd_members` does.
+  static func recognizes(_ key: String) -> Bool { KeyTerms(key) != nil }
 }

@@ -12,7 +12,8 @@ struct ValidPart {
   private(set) var rejected: [RejectedEntry] = []
   /// The entries whose keys the schema does not have in their place, apart from harmless ones.
   private(set) var unknown: [Entry] = []
-  /// Whether a value is left out if only a description gives it a meaning.
+  /// Whether the file is read as a description (a cluster in the user's own words). Values for
+  /// which `isFreeForm` holds are then left to `DescriptionReader`.
   private let isInDescription: Bool
 
   init(of node: DataNode, shape: Shape, key: String? = nil, isInDescription: Bool = false) {
@@ -22,7 +23,7 @@ struct ValidPart {
 
   /// Whether nothing was left out that could say something about the cluster.
   var isComplete: Bool {
-    value != nil && rejected.isEmpty && unknown.allSatisfy { KeyTerms($0.key.text) == nil }
+    value != nil && rejected.isEmpty && !unknown.contains { KeyTerms.recognizes($0.key.text) }
   }
 
   /// Returns the valid part of a node, or `nil` if there is none. `key` is the key that the node is under.
@@ -59,7 +60,8 @@ struct ValidPart {
       }
     }
 
-    // A description can give the cluster's name and the etcd topology under other keys.
+    // The top level requires `name`, and `etcd` requires `topology`. Neither is enforced here,
+    // because a description can give them under other keys.
     let required = path.isEmpty || path == ["etcd"] ? [] : object.requiredKeys
     let hasRequired = required.allSatisfy { key in kept.contains { $0.key.textEquals(key.name) } }
     let lostEveryEntry = kept.isEmpty && node.count > 0
@@ -78,7 +80,8 @@ struct ValidPart {
     let value = filter(entry.value, key.shape, key: entry.key, path: path)
     if let value, Self.isReadable(value, as: key.name) { return value }
 
-    // The keys of a section are reported one by one.
+    // Reject the whole entry only if nothing more precise is reported. In a mapping whose keys are
+    // all optional, each invalid or unknown key has been recorded separately.
     let isSection = entry.value.kind == .mapping && key.shape.objectShape?.requiredKeys.count == 0
     let isAlreadyReported = rejected.count > rejectedBefore
     if !isAlreadyReported, !isSection {
@@ -105,6 +108,7 @@ struct ValidPart {
   private mutating func filterList(_ node: DataNode, _ shape: Shape, key: DataNode, path: [String])
     -> DataNode?
   {
+    // The schema allows any string in `survive`, so each item must also parse, as `1 zone` does.
     func isReadableItem(_ item: DataNode) -> Bool {
       guard path.last == "survive" else { return true }
       return Self.isReadable(node.withItems([item]), as: "survive")
@@ -136,7 +140,8 @@ struct ValidPart {
     guard !HarmlessKeys.contains(entry) else { return }
     unknown.append(entry)
 
-    // Outside the machines' sections, no reader understands a synonym such as `zone` for `domains`.
+    // At the top level and in the sections of machines, `DescriptionReader` may understand a
+    // synonym such as `zone` for `domains`. Anywhere else no reader does, so it needs the hint.
     guard let section = path.first, !ClusterSpecReader.machineKeys.contains(section),
       let meant = SpecSynonyms.match(entry.key.text, among: object.names).flatMap(object.key)
     else { return }
@@ -161,12 +166,15 @@ struct ValidPart {
     let value = entry.value
     switch entry.key.text {
     case "datastore":
+      // In a spec, this key names a database that replaces etcd.
       return value.text.hasSubstring("etcd") || ["embedded", "stacked"].contains(value.text)
     case "failureDomains":
+      // A spec lists types of failure domain, such as `zone`, rather than the names of domains.
       return value.texts.contains {
         KeyTerms($0.value)?.level == nil && DomainType.stated(by: $0.value).isEmpty
       }
     case "flags":
+      // A spec has one `--flag=value` per item, or real flag names as keys.
       return value.items.contains { !$0.text.hasPrefix("--") || $0.text.hasSubstring(" ") }
         || value.entries.contains { !isFlagName($0.key.text) }
     default: return false
