@@ -3,6 +3,14 @@ internal import Reliability
 
 /// The fault tolerance analysis of one cluster. Results are computed lazily and cached, so an
 /// assessment must not be shared between tasks.
+///
+/// Each element that can fail, such as a node or a zone, has a numbered *event*: its failure. Each
+/// service has a Boolean *formula* over the events, which is true when the service is down. A *cut
+/// set* is a set of events that makes it true. Queries compile a formula to a decision diagram, and
+/// give up if that exceeds a size limit, the *budget*.
+///
+/// A *class* is a kind of element. A *level* is a failure-domain type, such as `zone`, and a
+/// machine is *unplaced* if the input does not give its domain at that level.
 package final class Assessment {
   /// The cluster under analysis.
   package let cluster: Cluster
@@ -26,7 +34,7 @@ package final class Assessment {
   private var singlePoints: [Service: [Element]] = [:]
   /// The probability of each base event. See `chances(for:)`.
   private(set) lazy var chances = assumedProbabilities
-  private var weighed: [FormulaProbability] = []
+  private var probabilities: [FormulaProbability] = []
   /// The assessment after the startup failures are fixed; `nil` if the control plane is not down,
   /// or would still not be up.
   package private(set) lazy var onceStarted = findOnceStarted()
@@ -76,7 +84,8 @@ package final class Assessment {
     model.elementClass(failureClass)?.elements.map(\.element) ?? []
   }
 
-  /// Returns the base events of the elements, and ignores unknown elements.
+  /// Returns the base events of the elements, and ignores unknown elements. The failure of a proxy
+  /// process is dropped if its machine fails too.
   func events(of elements: [Element]) -> Set<Int> {
     model.droppingMaskedProxyFailures(Set(elements.compactMap { eventsByElement[$0] }))
   }
@@ -158,8 +167,9 @@ package final class Assessment {
     return new
   }
 
-  /// Returns the diagram for a level in which unplaced machines fail with every domain, or `nil` if
-  /// it exceeds the budget.
+  /// Returns the decision diagram of a service's outage over the domains of one type, such as all
+  /// zones. It assumes the worst: a machine without a zone is in whichever zone fails. The result
+  /// is `nil` if the service has no formula, or the diagram exceeds the budget.
   func worstCaseDiagram(of service: Service, against elements: ElementClass) -> DecisionDiagram? {
     guard elements.elements.count <= Self.maxQueryElements else { return nil }
     let worst = model(suspecting: [elements.failureClass.name])
@@ -186,21 +196,22 @@ package final class Assessment {
   }
 
   /// Returns the cached probability model of a formula, or `nil` if it exceeds the budget.
-  func weighed(_ formula: Formula, _ chances: [Double]) -> FormulaProbability? {
-    if let known = weighed.first(where: { $0.formulas.contains(formula) }) { return known }
+  /// `chances` has the probability of each event, and must be the same in every call.
+  func probability(of formula: Formula, chances: [Double]) -> FormulaProbability? {
+    if let known = probabilities.first(where: { $0.formulas.contains(formula) }) { return known }
 
     let possibleEvents = model.order.filter { chances[$0] > 0 }
     guard let diagram = try? DecisionDiagram(model.formulas, root: formula, order: possibleEvents)
     else { return nil }
 
     // Equivalent formulas have the same diagram, so they share one result.
-    if let same = weighed.first(where: { $0.diagram.isSame(as: diagram) }) {
+    if let same = probabilities.first(where: { $0.diagram.isSame(as: diagram) }) {
       same.formulas.insert(formula)
       return same
     }
 
     let new = FormulaProbability(formula, diagram, chances)
-    weighed.append(new)
+    probabilities.append(new)
     return new
   }
 
@@ -243,6 +254,7 @@ package final class Assessment {
     return current
   }
 
+  /// Computes the value that `onceStarted` caches.
   private func findOnceStarted() -> Assessment? {
     guard cluster.hasStartupFailure, status(of: .controlPlane) == .down else { return nil }
 

@@ -35,8 +35,9 @@ extension Cluster {
     return displayName == element.name ? nil : displayName
   }
 
-  /// Returns simultaneous failures in the input's own names: `zone a plus cp1`. Control-plane nodes that the
-  /// input only counts are counted here too.
+  /// Returns a phrase for simultaneous failures, such as `zone a plus cp1`. If the input has only a
+  /// node count, the generated names would mean nothing to the user, so the phrase counts those
+  /// nodes: `zone a plus 2 control-plane nodes`.
   package func loss(of elements: [Element]) -> String {
     func isMachine(_ element: Element) -> Bool { [.node, .machine].contains(element.failureClass) }
     func name(of element: Element) -> String {

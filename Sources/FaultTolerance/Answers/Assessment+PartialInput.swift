@@ -9,7 +9,8 @@ extension Assessment {
     guard acceptsNoOtherServer, cluster.etcd.members.isEmpty else { return false }
     guard cluster.isControlPlaneComplete else { return cluster.controlPlaneNodes.count == 1 }
 
-    // A node count from the user does not change what the only file shows.
+    // The user may supply a count, as with `--control-planes 3`. If there is only one file, it
+    // still describes a server that no other can join.
     return cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
   }
 
@@ -19,29 +20,34 @@ extension Assessment {
       && !cluster.hasSupposed && !cluster.etcd.members.isEmpty
   }
 
-  /// Returns a loss within these failures that takes the service down whatever the missing facts are.
-  /// For example, a machine that is a single point of failure is in some zone, even if no file names it.
+  /// Returns elements that these failures can take down, and whose loss stops the service whatever
+  /// the missing facts are; `nil` if none are found. For example, if cp1 is a single point of
+  /// failure, `1 zone` is not survived: cp1 is in some zone, even if no file names it.
   func certainOutage(within failures: [Requirements.Failures], service: Service) -> [Element]? {
     func witness(_ failures: [Requirements.Failures], _ service: Service) -> [Element]? {
       if case .fails(let witness) = survives(failures, service: service) { witness } else { nil }
     }
 
+    // Any failure that can hit the only server is an outage.
     if isStandaloneServer, let server = cluster.controlPlaneNodes.first {
       let isLost = failures.losses(of: .machine, through: [.machine, .node, .apiServer]).count > 0
       return isLost ? [Element(.machine, server.name)] : nil
     }
 
+    // Only quorum can be checked. Wherever the members run, each lost machine or zone can cost one.
     if isEtcdOnly {
       let members = failures.losses(of: .etcdMember, through: [.machine, .node, .etcdMember])
       return witness(failures, .etcdQuorum) ?? witness([members], .etcdQuorum)
     }
 
+    // Losing a zone or rack is at least as bad as losing one machine in it.
     if failures.contains(where: \.failureClass.containsEveryMachine) {
       let machines = failures.losses(of: .machine, through: [.machine])
       if let outage = witness([machines], service) { return outage }
     }
 
-    // Every service needs a quorum, and all but etcd need an API server, however they are connected.
+    // With a known node count, two outages remain certain. The first is the loss of every
+    // control-plane node, because all services but etcd need an API server.
     guard [.stated, .assumed].contains(cluster.controlPlaneBasis) else { return nil }
     let nodes = cluster.controlPlaneNodes
     let lostNodes = failures.losses(of: .machine, through: [.machine, .node]).count
@@ -49,7 +55,8 @@ extension Assessment {
       return nodes.map { Element(.machine, $0.name) }
     }
 
-    // If no file states the member count, there may be more members than were found.
+    // The second is the loss of quorum, which every service needs. But if no file states the member
+    // count, there may be more members than were found.
     return cluster.etcd.basis == .seen ? nil : witness(failures, .etcdQuorum)
   }
 }

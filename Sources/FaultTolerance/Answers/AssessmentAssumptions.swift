@@ -6,6 +6,7 @@ extension Cluster {
   /// The assumption about the number of control-plane nodes; `nil` if a file states it, or it is unknown.
   package var assumedNodeCount: Assumption? {
     let count = nodes.count(where: \.isControlPlane)
+    // A count that `.haplan.yaml` declares or confirms is the user's statement, not an assumption.
     let isDeclared =
       stated.declaration?.machines?.value.zones.count == count
       || stated.declaration?.confirmsCount == true

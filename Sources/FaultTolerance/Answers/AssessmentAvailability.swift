@@ -6,17 +6,19 @@ extension Assessment {
   /// Returns the fraction of time that a service is down, assuming independent failures at the
   /// stated rates. The result is `nil` if there are no rates or the service's status is unknown.
   package func unavailability(of service: Service) -> Double? {
-    weighed(service)?.unavailability
+    outageProbability(of: service)?.unavailability
   }
 
   /// Returns the full availability analysis of a service. The result is `nil` if its unavailability
   /// is unknown, if it is already down, or if the analysis exceeds the budget.
   package func availability(of service: Service) -> Availability? {
-    guard status(of: service) == .works, let weighed = weighed(service) else { return nil }
-    if let known = weighed.details { return known }
+    guard status(of: service) == .works, let outage = outageProbability(of: service) else {
+      return nil
+    }
+    if let known = outage.details { return known }
 
-    let details = details(of: weighed)
-    weighed.details = .some(details)
+    let details = details(of: outage)
+    outage.details = .some(details)
     return details
   }
 
@@ -33,24 +35,24 @@ extension Assessment {
   }
 
   /// Returns the probability model of a service's outage, or `nil` if that cannot be computed.
-  private func weighed(_ service: Service) -> FormulaProbability? {
+  private func outageProbability(of service: Service) -> FormulaProbability? {
     guard case .when(let formula)? = model.failing[service], let chances = chances(for: service)
     else { return nil }
-    return weighed(formula, chances)
+    return probability(of: formula, chances: chances)
   }
 
   /// Computes the cut sets, importance measures and outage frequency; `nil` if they exceed the budget.
-  private func details(of weighed: FormulaProbability) -> Availability? {
-    let diagram = weighed.diagram
-    let unavailability = weighed.unavailability
+  private func details(of outage: FormulaProbability) -> Availability? {
+    let diagram = outage.diagram
+    let unavailability = outage.unavailability
     let labels = model.events.map(\.label)
     let byName = labels.indices.sorted { Element.precedes(labels[$0], labels[$1]) }
     guard let cuts = try? diagram.minimalCutSets(),
       let smallest = try? cuts.smallest(limit: 20, inOrder: byName),
-      let birnbaum = try? diagram.birnbaum(of: weighed.chances)
+      let birnbaum = try? diagram.birnbaum(of: outage.chances)
     else { return nil }
 
-    let frequency = weighed.frequency(birnbaum) { event in
+    let frequency = outage.frequency(birnbaum) { event in
       failureRate(of: model.events[event])?.repairHours
     }
     var meanHoursUp: Double?
@@ -64,13 +66,14 @@ extension Assessment {
       unavailability: unavailability, cutSets: cuts.count.description,
       cutSetsByOrder: cuts.countByOrder().mapValues(\.description),
       smallestCutSets: smallest.map { cut in cut.map { labels[$0] } },
-      importance: weighed.importance(birnbaum, named: labels),
+      importance: outage.importance(birnbaum, named: labels),
       frequencyPerHour: frequency,
       meanHoursBetweenFailures: meanHoursUp, meanHoursDown: meanHoursDown)
   }
 
-  /// Returns the probability of each event, with 0 for those without a rate. The result is `nil` if
-  /// there are no rates, or if machines have one but their etcd members are unknown.
+  /// Returns the probability of each event, with 0 for those without a failure rate. The result is
+  /// `nil` if there are no rates. It is also `nil` if machines can fail but the effect on the
+  /// service is unknown, as when the input does not say which machines run etcd.
   func chances(for service: Service) -> [Double]? {
     guard let chances else { return nil }
 

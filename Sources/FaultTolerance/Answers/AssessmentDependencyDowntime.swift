@@ -14,7 +14,7 @@ extension Assessment {
     var downConditions: [Formula] = []
     for (dependency, isDown) in zip(cluster.dependencies, model.dependenciesDown) {
       guard dependency.dependents.contains(where: neededForWrites.contains),
-        let probability = weighed(isDown, chances), probability.unavailability > 0
+        let outage = probability(of: isDown, chances: chances), outage.unavailability > 0
       else { continue }
       causes.append(dependency)
       downConditions.append(isDown)
@@ -24,7 +24,7 @@ extension Assessment {
     // A new formula would outdate the cached states of this model, so it goes into a copy.
     let copy = Assessment(cluster, without: gone)
     let anyDown = copy.model.formulas.any(of: downConditions)
-    guard let probability = copy.weighed(anyDown, chances) else { return nil }
-    return (causes, probability.unavailability)
+    guard let anyOutage = copy.probability(of: anyDown, chances: chances) else { return nil }
+    return (causes, anyOutage.unavailability)
   }
 }

@@ -58,6 +58,7 @@ extension Assessment {
 
   /// Returns whether these failures can take down every load balancer of a list that may be incomplete.
   func canLoseFoundBalancers(to failures: [Requirements.Failures]) -> Bool {
+    // A search that exceeds the budget proves no survival, so it counts as a loss.
     guard hasOpenListOfBalancers else { return false }
     let isSurvived =
       witness(failures, causing: model.knownBalancersLost, in: model)?.isEmpty == true
@@ -78,8 +79,9 @@ extension Assessment {
       && witness(failures, service, in: worst)?.isEmpty == true
   }
 
-  /// Returns a reason such as "lb-1 has no zone", if the list of load balancers may be incomplete and all
-  /// that were found may be in the lost failure domains.
+  /// Returns a reason such as "lb-1 has no zone", if the list of load balancers may be incomplete
+  /// and all that were found may be in the lost failure domains. For example, lb-1 may share a zone
+  /// with lb-2, so `1 zone` is not proven.
   func unplacedFoundBalancersReason(for failures: [Requirements.Failures]) -> String? {
     let levels = Set(failures.map(\.className)).intersection(model.unplaced.keys)
     guard hasOpenListOfBalancers, !levels.isEmpty else { return nil }
@@ -134,7 +136,8 @@ extension Assessment {
     return cut.isEmpty ? [] : elements(of: cut, failures)
   }
 
-  /// Returns the elements of a cut set, each under the first requested class that contains it.
+  /// Returns the elements of a cut set, each under the first class in `failures` that contains it.
+  /// For example, the same event is `node:cp1` for `1 node`, but `machine:cp1` for `1 machine`.
   private func elements(of cut: [Int], _ failures: [Requirements.Failures]) -> [Element] {
     var remainingEvents = Set(cut)
     var elements: [Element] = []
@@ -150,6 +153,8 @@ extension Assessment {
   private func unknownReason(of service: Service, against failureClass: FailureClass) -> String? {
     if let reason = uncountableReason(of: service, against: failureClass) { return reason }
     guard model.elementClass(failureClass) == nil else { return nil }
+
+    // The cluster has no element of this class. For these two classes, the input may just omit them.
     switch failureClass {
     case .loadBalancer: return cluster.balancers.isEmpty ? "no load balancer was found" : nil
     case .domain(let level): return "no machine has its \(DomainType(level).noun) set"

@@ -10,15 +10,18 @@ extension Assessment {
       || foundBalancersSuffice(against: [.machine] + cluster.levels.map(FailureClass.domain))
   }
 
-  /// If the figures do not cover client access, the assumption under which the headline can still claim it:
-  /// that nodes use local proxies, or that the load balancers found are all. `machines` is the number of
-  /// machines that can then fail.
+  /// The assumption under which clients still reach the API after machine failures, and the number
+  /// of machines that can then fail. It is either that nodes use local proxies, or that the load
+  /// balancers found are all there are. `nil` if the figures already cover client access, or if
+  /// neither assumption helps.
   package var assumedClientAccess: (assumption: Assumption, machines: Int)? {
     guard !coversClientAccess, let machines = tolerance(against: .machine).proven else {
       return nil
     }
     if entryPoint.kind == .nodeLocal { return (.localProxies, machines) }
 
+    // The load balancers may lower the machine tolerance, but not to 0, and no domain tolerance at
+    // all.
     guard foundBalancersSuffice(against: cluster.levels.map(FailureClass.domain)),
       let balancerTolerance = knownBalancersTolerance(against: .machine), balancerTolerance > 0
     else { return nil }
@@ -45,7 +48,7 @@ extension Assessment {
           worst.formulas, root: worst.knownBalancersLost, order: worst.inOrder(events))
       else { return false }
 
-      // A tolerance that is only an upper bound claims no survival that the load balancers could refute.
+      // A verdict such as "at most 1 zone" stays true even if the load balancers survive less.
       if row.tolerance.isInDoubt { return true }
       guard let failuresToLoseAll = diagram.smallestCut() else { return true }
       return failuresToLoseAll > limit
@@ -60,8 +63,11 @@ extension Assessment {
     return tolerance == Int.max ? nil : tolerance
   }
 
-  /// Returns whether the load balancers that were found survive as much as those of an earlier version.
-  /// A control plane that grows may then outlast them, although client access is no worse.
+  /// Returns whether two versions of a cluster both have a list of load balancers that may be
+  /// incomplete, and those found now survive at least as many failures as before.
+  ///
+  /// For example, after growing from 3 nodes to 5, the same 2 load balancers become the weakest
+  /// part, but client access is no worse.
   package func hasFoundBalancers(asGoodAs earlier: Assessment) -> Bool {
     guard case .open = model.clientPath, case .open = earlier.model.clientPath,
       model.hasRedundantKnownBalancers, earlier.model.hasRedundantKnownBalancers

@@ -16,6 +16,7 @@ extension Assessment {
     switch failureClass {
     case .node, .machine: return model.unknownMachinesReasons[service]
     case .loadBalancer where !entryPoint.isComplete:
+      // Quorum does not depend on the load balancers.
       return service == .etcdQuorum ? nil : "the list of load balancers may be incomplete"
     default: return nil
     }

@@ -5,6 +5,7 @@ extension Assessment {
   /// The failure domains that must share one layer 2 network, because a tolerance needs the VIP to move
   /// between them. `nil` if there are none, or if the addresses show that they do.
   package var assumedLayer2Network: (level: String, names: [String])? {
+    // A VIP moves only within a layer 2 network, unless it is announced over BGP.
     let outside = cluster.holdersOutsideVIPNetwork
     let candidates = cluster.balancers.indices.filter { !outside.contains($0) }
     let holders = candidates.map { cluster.balancers[$0] }.filter { $0.holdsVIP && !$0.usesBGP }
@@ -13,6 +14,7 @@ extension Assessment {
     let domains = holders.flatMap { cluster.places($0.domains, on: $0.node) }
     return cluster.levelsWidestFirst.firstResult { level in
       let names = domains.filter { $0.level == level }.flatMap(\.names).uniqued
+      // Only domains that are far apart, or often separate networks, make the assumption doubtful.
       let isRouted = [.distant, .routed].contains(where: DomainType(level).has)
       guard isRouted, names.count > 1 else { return nil }
 

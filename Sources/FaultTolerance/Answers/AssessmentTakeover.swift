@@ -35,13 +35,16 @@ extension Assessment {
     guard cluster.controlPlaneBasis == .assumed else { return nil }
 
     let all = cluster.invocations(of: component)
+    // A command line without flags is known too, if it is complete and so uses the defaults.
     let seen = all.filter { $0.hasKnownFlags || $0.incompletenessReason == nil }
     let areSomeMissing = seen.count < all.count
     guard areSomeMissing, seen.contains(where: \.hasKnownFlags) else { return nil }
     return seen
   }
 
-  /// Returns the worst case over all possible leaders, in which the fastest standby takes over.
+  /// Returns the longest possible failover in seconds, given the timings of each replica. Any
+  /// replica may be the leader that crashes, and the standby with the shortest retry period bounds
+  /// the wait.
   private func latest(_ timings: [TakeoverTimes]) -> Double? {
     let latestByLeader = timings.indices.map { leader in
       let standbyRetries = timings.indices.filter { $0 != leader }.map { timings[$0].retrySeconds }

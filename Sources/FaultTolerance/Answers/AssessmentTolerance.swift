@@ -33,7 +33,8 @@ extension Assessment {
       let answer = classTolerance(to: formula, failing: elements.events)
     else { return row(nil, reason: missingFact ?? Self.budgetReason) }
 
-    // Despite a missing fact, there are figures if the answer shows a single point of failure.
+    // A missing fact normally leaves the row without figures. This overload makes one exception: a
+    // machine that `answer` shows to be a single point of failure.
     if let reason = uncountableReason(of: service, against: elements.failureClass, answer) {
       return row(nil, reason: reason)
     }
@@ -44,8 +45,9 @@ extension Assessment {
     return row(figures, isUpperBound: isUpperBound)
   }
 
-  /// Returns whether missing failure domains could lower the figures. The worst case is that every
-  /// unplaced machine is in a domain that fails.
+  /// Returns whether the figures for a failure-domain type, such as zones, could be lower once
+  /// every machine's zone is known. They are compared with the worst case, in which each machine
+  /// without a zone is in one that fails. If that cannot be computed, the result is `true`.
   private func couldBeLess(
     than figures: ToleranceRow.Figures, of service: Service, against elements: ElementClass
   ) -> Bool {

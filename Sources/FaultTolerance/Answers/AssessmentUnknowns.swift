@@ -7,7 +7,8 @@ extension Assessment {
 
   /// The cluster's own missing facts, followed by those that the assessment finds.
   package var assessedMissingFacts: [MissingFact] {
-    // Several machines may report the same missing fact.
+    // A fact with an `evaluation` is in the input, but in a form that haplan does not evaluate. It is
+    // dropped if another file has supplied it. Several machines may report the same fact.
     var missingFacts = cluster.missingFacts
       .filter { $0.evaluation == nil || cluster.unevaluated.contains($0) }
       .uniqued { "\($0.about) \($0.message)" }
@@ -115,6 +116,7 @@ extension Assessment {
     switch model.clientPath {
     case .server: return nil
     case .unknown(let reason): return gap(.clientAccess, reason, at: cluster.endpoint?.span)
+    // `.open` means that the list of load balancers may be incomplete.
     case .open where foundBalancersSuffice: return nil
     case .open where entryPoint.kind == .nodeLocal:
       return gap(.clientAccess, "assumed that \(Assumption.localProxies.text)")
@@ -140,7 +142,8 @@ extension Assessment {
   /// The assumption that one address leads to all load balancers, if the input shows none.
   package var assumedSharedAddress: Assumption? {
     let balancers = entryPoint.balancers
-    // Managed load balancers that are each in one zone have to stand in for each other too.
+    // A managed load balancer normally has one address for all zones. With one load balancer per
+    // zone and no VIP, clients have to fail over between them, as between separate proxies.
     let areZonal =
       entryPoint.kind == .managed && entryPoint.isComplete && balancers.count > 1
       && !balancers.contains { $0.spansItsDomains || $0.vip != nil }
@@ -150,11 +153,14 @@ extension Assessment {
     return .sharedAddress(balancers: balancers.allSatisfy(\.isUnnamed) ? [] : names)
   }
 
+  /// The missing fact about whether the VIP leaves a node whose API server has stopped.
   private var missingVIPReleaseFact: MissingFact? {
     guard model.isVIPReleaseUnknown else { return nil }
     return gap(.vipRelease, SystemModel.vipMayStayReason, at: entryPoint.balancers.first?.span)
   }
 
+  /// The missing Kubernetes version, if there are additional etcd clusters
+  /// (`--etcd-servers-overrides`). The version decides whether the API servers depend on them.
   private var missingVersionFact: MissingFact? {
     guard !cluster.overrides.isEmpty, cluster.version == nil else { return nil }
     let names = cluster.overrides.map(\.title).joined(separator: ", ")

@@ -3,7 +3,9 @@ internal import Syntax
 
 /// The conditions under which a guess about which machine is which cannot change a result.
 extension Cluster {
-  /// Whether every list of backends has one for each API server, and no known address contradicts that.
+  /// Whether every list of backends covers all API servers, and each backend that was matched by a
+  /// guess belongs to a node without a known address. For example, with three backend IPs and three
+  /// nodes that have only names, it does not matter which IP is which node.
   var hasOneBackendForEachUnaddressedNode: Bool {
     let guessedBackends = balancers.flatMap(\.listedBackends).filter(\.isInferred)
     let guessedServers = guessedBackends.compactMap(\.apiServer)
@@ -11,8 +13,9 @@ extension Cluster {
     return listsEveryBackend && guessedNodes.allSatisfy { nodes[$0].addresses.isEmpty }
   }
 
-  /// Whether all control-plane nodes run the same things, and nothing refers to only some of the
-  /// machines. With several types of failure domain, it would still matter which ones overlap.
+  /// Whether swapping two control-plane nodes changes no result: all run the same components, and
+  /// no endpoint, dependency or list singles one out. There must be at most one failure-domain
+  /// type, because with zones and racks, it would matter which rack is in which zone.
   var hasInterchangeableMachines: Bool {
     guard levels.count <= 1, endpointNode == nil, dependencies.isEmpty, overrides.isEmpty,
       listsEveryBackend,

@@ -30,6 +30,9 @@ package struct EvidenceGap: Sendable {
 }
 
 extension EvidenceGap {
+  /// Creates the gap that an assumption leaves: the requirements that it keeps unproven (`reach`),
+  /// and the user's remedy (`step`). Returns `nil` if a requirement may safely rest on the
+  /// assumption.
   init?(_ assumption: Assumption, in cluster: Cluster) {
     let isSpec = cluster.formats.contains(.haplan)
 
@@ -54,9 +57,9 @@ extension EvidenceGap {
     case .clientAccess, .externalEndpoint, .datastoreStaysUp, .domainStaysUp, .backendsAreNodes,
       .localProxies:
       return nil
-    // The count is the user's, or else its `CountSource` decides.
+    // A count from the user is trusted. A guessed count gets its gap from its `CountSource`.
     case .nodeCount: return nil
-    // The name and the playbooks confirm each other.
+    // The Ansible group's name and the playbooks that run on it both indicate the control plane.
     case .installedOnGroups(_, areNamed: true): return nil
 
     case .installedOnGroups(_, areNamed: false):
@@ -95,11 +98,15 @@ extension EvidenceGap {
     self.init(reach: .topology, reason: doubt.reason, step: doubt.step, span: doubt.span)
   }
 
+  /// Creates the gap that a missing fact leaves, or returns `nil` if the lack cannot make the
+  /// cluster look better than it is.
   init?(_ fact: MissingFact, in cluster: Cluster) {
-    let isSettled = fact.evaluation != nil && !cluster.unevaluated.contains(fact)
+    // A fact with an `evaluation` is in a form that haplan does not evaluate, but another file may
+    // have supplied it.
+    let isSuppliedElsewhere = fact.evaluation != nil && !cluster.unevaluated.contains(fact)
     let requirements = cluster.stated.requirements?.allFailuresToSurvive ?? []
-    // One requirement that cannot be checked says nothing about the others.
-    if isSettled || requirements.contains(where: { $0.span == fact.span }) { return nil }
+    // A fact located at a requirement only says that this one cannot be checked, not the others.
+    if isSuppliedElsewhere || requirements.contains(where: { $0.span == fact.span }) { return nil }
 
     switch fact.topic {
     // The failure model is unknown or pessimistic without these, unless another file has supplied them.
@@ -115,7 +122,9 @@ extension EvidenceGap {
     case .endpoint, .vip, .vipRelease: reach = .clientAccess
     case .placement, .unknownMachine, .overlay, .webhook, .repeatedFlag, nil: reach = .topology
     }
-    (reason, span) = (fact.message, fact.span)
+
+    reason = fact.message
+    span = fact.span
     step =
       switch fact.evaluation {
       case .command(let command): "run `\(command)`"
@@ -126,14 +135,19 @@ extension EvidenceGap {
       }
   }
 
+  /// Creates the gap for a guessed node count, such as one from an example file or from the name of
+  /// an inventory group. Returns `nil` if other files remove every caveat of the guess.
   init?(_ source: CountSource, in cluster: Cluster) {
-    let configured = cluster.flagSets.filter { $0.component == .apiServer && $0.style != .derived }
-      .map(\.machines.name)
+    let apiServerFlags = cluster.flagSets.filter {
+      $0.component == .apiServer && $0.style != .derived
+    }
+    let apiServerMachines = apiServerFlags.map(\.machines.name)
+
     let isConfirmed = source.caveats.allSatisfy { caveat in
       switch caveat {
       // A name is no longer the only evidence if a file starts an API server on each of its machines.
       case .name, .nameOrDescription:
-        cluster.controlPlaneNodes.allSatisfy { configured.contains($0.name) }
+        cluster.controlPlaneNodes.allSatisfy { apiServerMachines.contains($0.name) }
       case .defaultValue, .example, .page, .notes, .template: false
       }
     }
@@ -145,8 +159,10 @@ extension EvidenceGap {
       step: "set `\(setting)` \(Self.inConfig)", span: source.span)
   }
 
-  /// Returns `nil` unless a keepalived config was found for a machine that runs no API server, and the
-  /// config of the proxy behind its VIP was not. A listed load balancer has every backend by default.
+  /// Creates the gap for a dedicated keepalived machine whose proxy config, such as haproxy.cfg,
+  /// was not found, so that its backends are a guess. Returns `nil` for any other load balancer,
+  /// and if the user lists the load balancers, because routing to every API server is then the
+  /// documented default.
   fileprivate init?(missingProxyOf balancer: LoadBalancer, in cluster: Cluster) {
     guard !cluster.listsBalancers, balancer.format == .keepalived, balancer.node == nil,
       case .all = balancer.backends
@@ -178,18 +194,26 @@ extension Cluster {
 extension Assessment {
   /// The guesses, missing facts and placeholders that keep some requirements from being met.
   var evidenceGaps: [EvidenceGap] {
-    let machines =
-      cluster.nodes.map { ($0.name, $0.span) } + cluster.etcd.members.map { ($0.name, $0.span) }
-    let access =
-      entryPoint.balancers.map { ($0.machineName, $0.span) }
-      + (entryPoint.balancers.map(\.vip) + [cluster.endpoint]).compactMap {
-        $0.map { ($0.value, $0.span) }
-      }
-    return machines.compactMap { EvidenceGap(host: $0, at: $1, reach: .topology) }
-      + access.compactMap { EvidenceGap(host: $0, at: $1, reach: .clientAccess) }
-      + entryPoint.balancers.compactMap { EvidenceGap(missingProxyOf: $0, in: cluster) }
-      + [cluster.stated.countSource].compactMap { $0.flatMap { EvidenceGap($0, in: cluster) } }
-      + cluster.missingFacts.compactMap { EvidenceGap($0, in: cluster) }
-      + premises.compactMap { EvidenceGap($0, in: cluster) }
+    var gaps = placeholderGaps
+    gaps += entryPoint.balancers.compactMap { EvidenceGap(missingProxyOf: $0, in: cluster) }
+    if let source = cluster.stated.countSource, let gap = EvidenceGap(source, in: cluster) {
+      gaps.append(gap)
+    }
+    gaps += cluster.missingFacts.compactMap { EvidenceGap($0, in: cluster) }
+    gaps += premises.compactMap { EvidenceGap($0, in: cluster) }
+    return gaps
+  }
+
+  /// A gap for each machine name, VIP or endpoint that is still a placeholder.
+  private var placeholderGaps: [EvidenceGap] {
+    var machines = cluster.nodes.map { Located($0.name, $0.span) }
+    machines += cluster.etcd.members.map { Located($0.name, $0.span) }
+
+    var clientHosts = entryPoint.balancers.map { Located($0.machineName, $0.span) }
+    clientHosts += entryPoint.balancers.compactMap(\.vip)
+    if let endpoint = cluster.endpoint { clientHosts.append(endpoint) }
+
+    return machines.compactMap { EvidenceGap(host: $0.value, at: $0.span, reach: .topology) }
+      + clientHosts.compactMap { EvidenceGap(host: $0.value, at: $0.span, reach: .clientAccess) }
   }
 }

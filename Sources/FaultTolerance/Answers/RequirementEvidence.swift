@@ -12,6 +12,8 @@ extension Assessment {
     guard outcome.status == .met else { return outcome }
 
     var outcome = outcome
+    // If the input omits client access on purpose, narrow the scope. Otherwise the load balancers
+    // that were found must be enough.
     if needsClientAccess(service), hasGapInClientPath {
       outcome.scope = chosenScope
       if outcome.scope == nil, let doubt = doubtAboutClientAccess(after: failures) {
@@ -24,6 +26,8 @@ extension Assessment {
     }
     if cluster.datastoreName != nil { outcome.scope = outcome.scope ?? .withoutDatastore }
 
+    // A fix may have invented values, such as a new node or its zone, that the user has yet to
+    // replace.
     let madeUp = cluster.stated.marks.compactMap { mark in
       mark.madeUpValue.map { Located($0, mark.span) }
     }
@@ -55,6 +59,7 @@ extension Assessment {
     }
     if let gap { return .gap(gap) }
 
+    // Last come the suspicions that rules have raised, such as that two machines are really one.
     let doubt = cluster.stated.doubts.first { couldChangeResult($0, of: service, after: failures) }
     return doubt.map { .gap(EvidenceGap($0)) }
   }
@@ -64,6 +69,7 @@ extension Assessment {
   private func couldChangeResult(
     _ doubt: FindingDoubt, of service: Service, after failures: [Requirements.Failures]?
   ) -> Bool {
+    // Only a shared failure can be ruled out, and only for a given set of failures.
     guard case .sharedFailure(let failureClass) = doubt.effect, let failures else { return true }
 
     // Two failure domains that are really one matter only if a domain of that type fails.
@@ -90,7 +96,8 @@ extension Assessment {
     }
   }
 
-  /// Whether the model assumes that some clients reach the API. A node's own proxy serves no other client.
+  /// Whether the input does not show how every client reaches the API: the list of load balancers
+  /// may be incomplete, or there are only node-local proxies, which serve no outside client.
   private var hasGapInClientPath: Bool {
     if case .open = model.clientPath { true } else { entryPoint.kind == .nodeLocal }
   }
@@ -98,6 +105,7 @@ extension Assessment {
   /// The scope that the input has chosen, if it leaves some or all clients out on purpose. Config files
   /// that lack a load balancer have chosen nothing, because its file may just be missing.
   private var chosenScope: RequirementOutcome.Scope? {
+    // Nodes use their own proxies, and outside clients get the address of one node, or none.
     if cluster.isEndpointExternal { return .insideCluster }
     if entryPoint.kind == .nodeLocal {
       let host = cluster.endpoint.map { HostName.addressKey($0.value) }
@@ -115,6 +123,7 @@ extension Assessment {
   private func doubtAboutClientAccess(after failures: [Requirements.Failures]?)
     -> RequirementOutcome.Doubt?
   {
+    // Without a known, working load balancer, there is no path to evaluate.
     guard hasOpenListOfBalancers else {
       return .unknownClientAccess(endpoint: cluster.endpoint?.value)
     }
@@ -133,7 +142,8 @@ extension Assessment {
     return lackSharedAddress ? .unknownClientAccess(endpoint: cluster.endpoint?.value) : nil
   }
 
-  /// Returns whether the real value could make a service fail where the made-up one does not.
+  /// Returns whether a requirement depends on a value that a fix made up, such as a new node, its
+  /// zone or a VIP. If so, the service might fail once the user fills in the real value.
   private func affects(_ value: MadeUpValue, service: Service, failures: [Requirements.Failures]?)
     -> Bool
   {

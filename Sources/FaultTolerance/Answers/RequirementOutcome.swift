@@ -122,6 +122,7 @@ extension Component {
 extension Assessment {
   /// Computes the value that `requirements` caches, in the order of the spec.
   func findRequirements() -> [RequirementOutcome] {
+    // A requirement that could not be parsed is listed as not proven, so that a typo cannot pass.
     let unread = cluster.stated.unreadKeys.filter { $0.concern?.isRequirement == true }.map(\.name)
     return evaluateRequirements()
       + unread.map { .init(kind: .unread(key: $0.value), status: .notProven, span: $0.span) }
@@ -170,11 +171,14 @@ extension Assessment {
     ofSurviving failures: [Requirements.Failures], service: Service, at span: Span,
     kind: (Survival) -> RequirementOutcome.Kind
   ) -> RequirementOutcome {
+    // Even if a fact is missing, the known ones may be enough to prove an outage.
     var survival = survives(failures, service: service)
     if case .unknown = survival, let witness = certainOutage(within: failures, service: service) {
       survival = .fails(witness: witness)
     }
 
+    // If the list of load balancers may be incomplete, `survives` assumes that clients get through.
+    // That is not proven if all those found could be in the lost failure domain.
     if survival == .survives, needsClientAccess(service),
       let reason = unplacedFoundBalancersReason(for: failures)
     {
@@ -217,6 +221,7 @@ extension Assessment {
 
     guard outcome.status == .met else { return outcome }
 
+    // The times prove nothing if some are assumed, or if a component may not start at all.
     if let gap = evidenceGaps.first(where: { $0.reach == .takeover }) {
       return outcome.unproven(because: .gap(gap))
     }

@@ -20,6 +20,7 @@ final class SharedAnswers: Sendable {
     let subject: Subject
   }
 
+  /// The formulas that all of these clusters have. A query about any other formula is not cached.
   private let shape: FailureModel
   private let tolerances = Mutex<[Query<[Int]>: ClassTolerance]>([:])
   private let witnesses = Mutex<[Query<FailureLimits>: [Int]]>([:])
@@ -95,7 +96,8 @@ extension SharedAnswers {
     searches.withLock { $0.results[query] }
   }
 
-  /// Keeps the result of a finished search.
+  /// Keeps the result of a finished search. A spread is a distribution of machines over failure
+  /// domains, and `steps` is the work that the search took. The cache is emptied when it is full.
   static func share(_ spreads: [Spread], steps: Int, for query: SpreadQuery) {
     guard steps <= maxSharedSteps else { return }
     searches.withLock { searches in

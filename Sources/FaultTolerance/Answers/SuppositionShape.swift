@@ -26,6 +26,7 @@ extension Assessment {
     }
 
     let shared = SharedAnswers.typicalTolerance(of: shape, compute: compute)
+    // Debug builds recompute the answer, to catch a cache key that omits a relevant fact.
     assert(shared == compute(), "the shape of \(cluster.name) lacks a fact that the answer needs")
     return shared
   }
@@ -54,13 +55,16 @@ struct SuppositionShape: Hashable {
     let controlPlaneNodes = cluster.controlPlaneNodes
     guard controlPlaneNodes.count <= 1 else { return nil }
 
-    // A setting that names one machine means something else once there are several.
+    // The key has no machine names, so no setting may refer to one machine: by a generated name
+    // (`master-1`), a loopback address, or the node's own name or address.
     let machineNames =
       ["master-", "localhost", "127.", "::1"] + controlPlaneNodes.map(\.name)
       + controlPlaneNodes.flatMap(\.addresses).map(\.value)
     func namesMachine(_ text: String) -> Bool { machineNames.contains(where: text.hasSubstring) }
     if namesMachine(endpoint.host) { return nil }
 
+    // The key has no etcd URLs either. So each `--etcd-servers` entry must be a known member, and
+    // each member must have an IP address that is not the node's.
     var serverLists = cluster.apiServers.map(\.servers)
     if let common = cluster.commonAPIServer { serverLists.append(common.servers) }
     let listOnlyKnownMembers = serverLists.allSatisfy { list in
@@ -77,6 +81,7 @@ struct SuppositionShape: Hashable {
     // The flags are flattened into one list, which is only ever compared.
     var flags: [String?] = []
     for set in cluster.flagSets {
+      // Any two distinct values would do, to tell flags for all machines from those for one.
       let scopeMarker: String? = set.machines == .all ? nil : ""
       flags += [set.component.program, scopeMarker]
       for flag in set.flags where !set.isBuiltIn {
