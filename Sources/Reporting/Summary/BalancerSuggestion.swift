@@ -32,10 +32,13 @@ struct BalancerSuggestion {
     return nil
   }
 
-  /// Returns the setting that states the load balancers behind an address.
+  /// Returns the setting that states the load balancers behind an address. For example, two HAProxy
+  /// configs give `{count: 2, kind: haproxy, vip: 10.0.0.10}`. `address` is
+  /// `SharedEndpoint.exampleHost` if the input suggests none.
   func setting(at address: String) -> NextStep.Setting {
     let balancers = shared.uniqued(by: \.machineName)
     let kind = balancers.first?.kind ?? (isInCloudZones ? .cloud : nil)
+    // A load balancer with another VIP does not serve this address.
     let count = balancers.count { $0.vip == nil || $0.vipKey == address }
     let level = cluster.mainLevel ?? "zone"
     let domains = exampleDomain(at: level, for: balancers).map { domain in

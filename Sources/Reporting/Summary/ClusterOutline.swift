@@ -10,6 +10,7 @@ extension Cluster {
       isControlPlaneComplete
       ? Words.counted(controlPlaneNodes.count, "control-plane node") + namedDomains
       : "an unknown number of control-plane nodes"
+    // A member count is an item of its own: "3 control-plane nodes, 5 external etcd members".
     let countsMembers = etcd.isComplete && etcd.topology?.value != .stacked && datastoreName == nil
     var parts = [control + (countsMembers ? ", " : " with ") + datastoreOutline]
     if stated.balancersStatedAt != nil, !balancers.isEmpty {
@@ -28,6 +29,8 @@ extension Cluster {
     guard let site = stated.site, site.isScanned, stated.managedProvider == nil else { return nil }
     if case .spec = site.home { return nil }
     var parts: [String] = []
+    // A node that represents a script is no count, because any number of machines may run the
+    // script.
     if !controlPlaneNodes.isEmpty, isControlPlaneComplete || !stated.hasScriptAsNode {
       parts.append((isControlPlaneComplete ? "" : "at least ") + nodesOutline)
     }
@@ -44,7 +47,8 @@ extension Cluster {
     return parts.isEmpty ? nil : parts.joined(separator: ", ")
   }
 
-  /// The failure domains of the control-plane nodes by name, so that a misread one is visible.
+  /// A suffix that names the failure domains of the control-plane nodes, such as
+  /// ` (zone a; rack r1)`, so that a misread one is visible.
   private var namedDomains: String {
     let domains = controlPlaneNodes.flatMap(\.domains)
     let phrases = levels.sorted { DomainType($0).rank ?? .max < DomainType($1).rank ?? .max }

@@ -29,6 +29,8 @@ extension Cluster {
     return conditions
   }
 
+  /// The condition on the number of control-plane nodes: it is assumed, or it is unknown and a
+  /// typical topology is evaluated instead (`hasSupposed`).
   private var controlPlaneCondition: Condition? {
     if let assumedNodeCount {
       return Condition(kind: .assumed(assumedNodeCount), listing: nodeListing)
@@ -39,6 +41,7 @@ extension Cluster {
 
   private var etcdCondition: Condition? {
     let count = etcd.members.count
+    // If all nodes are known, a typical topology is supposed only because etcd's location is not.
     if isControlPlaneComplete, hasSupposed {
       // With a complete member list, only the addresses of the nodes are missing.
       let listing =

@@ -26,7 +26,7 @@ struct Evidence {
       assumed = [.localDatastore]
       return
     }
-    addCounts()
+    addCountsAndTimings()
     addUnresolvedInputs()
     if let release = cluster.uncoveredRelease, cluster.flagSets.contains(where: { !$0.isBuiltIn }) {
       unknown.append(.flags(release: release.name, covered: release.covered))
@@ -48,7 +48,9 @@ struct Evidence {
     unknown.append(.placement(dependencies: unplaced))
   }
 
-  private mutating func addCounts() {
+  /// Adds the assumed counts and lease timings, and an unknown node count unless the headline
+  /// already reports it.
+  private mutating func addCountsAndTimings() {
     assumed += cluster.conditions.compactMap(\.assumption)
     if let leaseTimings = assessment.assumedLeaseTimings { assumed.append(leaseTimings) }
 
@@ -66,6 +68,7 @@ struct Evidence {
       // The datastore has a line of its own, and the version affects no tolerance by itself.
       let isCovered =
         (gap.topic == .datastore && cluster.datastoreName != nil) || gap.topic == .dqlite
+      // haplan did not evaluate this part of the input, but another input has provided the fact.
       let isSettled = gap.evaluation != nil && !cluster.unevaluated.contains(gap)
       return !isCovered && !isSettled && gap.topic != .kubernetesVersion && !headline.isReason(gap)
     }
@@ -80,7 +83,10 @@ struct Evidence {
     }
   }
 
-  /// Adds the assumption or the missing fact about the path from clients to the API servers.
+  /// Adds the assumption or the missing fact about the path from clients to the API servers. It is
+  /// an assumption if the headline's claim includes that path, and a missing fact otherwise.
+  ///
+  /// `working` is the assessment with any startup errors fixed.
   private mutating func addClientAccess(_ working: Assessment) {
     if cluster.isEndpointExternal, let node = cluster.endpointNode {
       assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
@@ -102,6 +108,8 @@ struct Evidence {
 
   /// Adds the missing fact, if any, that leaves the tolerance for failure domains unknown.
   private mutating func addDomains(_ working: Assessment) {
+    // If no machine has a failure domain, show "zones" only if the input mentions some, and
+    // `addUnresolvedInputs` has not already explained why they are missing.
     guard let level = cluster.mainLevel else {
       if !cluster.mentionsFailureDomains {
         unasked.append(.zones)

@@ -18,6 +18,7 @@ struct FaultClauses {
   /// Returns a clause such as `lb1 is a single point of failure, and so is zone a`.
   func singlePoints(isConditional: Bool) -> String {
     let names = points.machines.map(name)
+    // For nodes without names, the subject is singular: "each of the 3 control-plane nodes".
     let unnamed = cluster.unnamedSubject(for: points.machines.map(\.name))
     let isPlural = unnamed == nil && names.count > 1
     let verb =
@@ -39,11 +40,13 @@ struct FaultClauses {
   }
 
   /// Returns the words that follow a claim of survival, such as `, but not of zone a or rack r1`.
+  /// `crash` is the phrase for a process crash that is not survived either.
   func exceptions(crash: String?) -> String {
     let types = points.independentDomains.grouped(by: \.failureClass)
     if types.isEmpty { return crash.map { ", but not \($0)" } ?? "" }
 
     let phrases = types.map(phrase)
+    // Keep nested lists apart: "zone a or b, or of rack r1".
     let hasInnerList = types.contains { $0.count > 1 }
     let domains = hasInnerList ? phrases.joined(separator: ", or of ") : Words.listed(phrases, "or")
     return ", but not of \(domains)" + (crash.map { ", and not \($0)" } ?? "")

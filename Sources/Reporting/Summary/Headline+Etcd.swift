@@ -44,6 +44,7 @@ extension Headline {
     if tolerance > 0 {
       return "etcd survives the loss of any \(tolerance) of its \(voters) \(noun)s"
     }
+    // Only clusters of 1 or 2 voting members tolerate no failure.
     return voters == 1
       ? "not highly available: etcd's only \(noun) is a single point of failure"
       : "not highly available: etcd loses quorum if either of its \(voters) \(noun)s fails"

@@ -14,12 +14,14 @@ extension Headline {
     var isInHeadline = false
   }
 
-  /// The unmet requirements. Those of a cluster that is down go without saying.
+  /// The unmet requirements, worded for `title`. There are none for a cluster that is down, whose
+  /// headline reports only the outage.
   var demands: [Demand] {
     let unmet = assessment.requirements.filter { $0.status == .notMet }
     guard !unmet.isEmpty, outage == nil else { return [] }
 
-    // "(required)" would be misleading after a list in which only some domains break a requirement.
+    // A headline that ends with "but not of zone a" only needs "(required)" for the requirement "1
+    // zone". After "zone a or rack r1", that mark would mislead unless "1 rack" is required too.
     let requiredTypes = unmet.compactMap(\.onlyFailure).filter { $0.count == 1 }.map(\.failureClass)
     let closingTypes = closingDomains.map(\.failureClass)
     let markedTypes = closingTypes.allSatisfy(requiredTypes.contains) ? closingTypes : []

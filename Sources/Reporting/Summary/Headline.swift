@@ -3,7 +3,11 @@ internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
-/// Builds a summary's headline and its conditional outcomes.
+/// Builds a summary's headline, such as `survives the loss of any 1 machine, but not of zone a`,
+/// and its conditional outcomes.
+///
+/// If the input lacks the node count or the location of etcd, a *typical topology* is supposed: 3
+/// control-plane nodes, or an etcd member on each node.
 struct Headline {
   let assessment: Assessment
   var cluster: Cluster { assessment.cluster }
@@ -89,36 +93,40 @@ struct Headline {
       && assessment.status(of: .controlPlane) == .works
   }
 
-  /// The crash of a process that is a single point of failure although its machine is not, as a phrase.
+  /// A phrase for the crash of a process that is a single point of failure although its machine is
+  /// not. For example, the VIP leaves a dead machine, but stays on one where only HAProxy has
+  /// crashed.
   var fatalCrash: String? {
     guard !cluster.balancers.isEmpty, claimsMachineTolerance,
       assessment.singlePointsOfFailure(of: .controlPlane)?.contains(where: { !$0.isDomain }) == true
     else { return nil }
 
     let failures = FailureList(assessment)
+    func isProcess(_ element: Element) -> Bool { failures.machines.hosts[element] != nil }
     let row = failures.singles.first { row in
-      assessment.isSinglePointOfFailure(row)
-        && row.failure.namedElements.contains { failures.machines.hosts[$0] != nil }
+      assessment.isSinglePointOfFailure(row) && row.failure.namedElements.contains(where: isProcess)
     }
     return row.map { failures.phrase(for: $0.failure) }
   }
 
   /// Whether the title starts with a verb whose subject is the cluster.
-  private var isPredicate: Bool {
+  private var startsWithVerb: Bool {
     claim == .outcome && outage == nil && assessment.survivesAnyMachine
       && includesClientAccess
   }
 
+  /// Whether the claim includes the path from clients to the API servers, if only by assumption.
   var includesClientAccess: Bool {
     assessment.coversClientAccess || assessment.assumedClientAccess != nil
   }
 
   /// The title as a sentence about the named cluster.
-  var sentence: String { "\(cluster.name)\(isPredicate ? "" : ":") \(title)." }
+  var sentence: String { "\(cluster.name)\(startsWithVerb ? "" : ":") \(title)." }
 
-  /// The title as a clause with a subject of its own.
+  /// The title as a clause with a subject: "the cluster survives…" or "the cluster is down…". Other
+  /// titles, such as "etcd and the API servers survive…", stay as they are.
   var clause: String {
-    if isPredicate { return "the cluster \(title)" }
+    if startsWithVerb { return "the cluster \(title)" }
 
     let isFault = claim == .outcome && (outage != nil || assessment.machineTolerance == 0)
     return isFault ? "the cluster is \(title)" : title
@@ -152,6 +160,7 @@ struct Headline {
 
   /// The components that will not start, however many nodes there are, if their number is unknown.
   var componentsFailingOnEveryNode: String? {
+    // This cached figure exists only if the typical topology is up, so its components start.
     guard assessment.typicalTolerance == nil else { return nil }
     return assessment.typicalTopology.flatMap { Headline($0.assessment).componentsFailingToStart }
   }
@@ -168,8 +177,10 @@ struct Headline {
 
   /// The outcome for a typical topology, when the input leaves the real one unknown.
   var hypothetical: Summary.Line? {
+    // An unevaluated Kustomize overlay may change anything, so no topology is supposed.
     if cluster.hasMissingFact(on: .overlay) { return nil }
     let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
+    // Use the figure that similar clusters share, which saves assessing the typical topology.
     if let typical = assessment.typicalTolerance {
       let text = survives(
         machines: typical.machines, coversClientAccess: typical.coversClientAccess,
@@ -183,6 +194,7 @@ struct Headline {
       return Summary.Line(label: label, text: supposedHeadline.outcome(isConditional: true))
     }
 
+    // A component will not start, so give the outcome after its config is fixed.
     guard let fixed = supposed.onceStarted, fixed.machineTolerance != nil else { return nil }
     let fixedOutcome = Headline(fixed).outcome(isConditional: true)
     return Summary.Line(label: label, text: "\(fixedOutcome), once the errors are fixed")
@@ -244,10 +256,12 @@ struct Headline {
     return "\(subject) \(isConditional ? "would " : adverb)survive \(loss)"
   }
 
-  /// The clauses on the failure domains that are survived, which may be empty.
+  /// The clauses on the failure domains that are survived, such as ` or any 1 zone`. It is empty if
+  /// a domain of the main type is a single point of failure.
   var survivedDomains: String {
     guard let main = cluster.mainLevel, !assessment.hasFatalDomain(at: main) else { return "" }
-    // A type that nests inside the main one goes without saying, but one that crosses it does not.
+    // Surviving a zone implies surviving a rack in it. So name another type only if it cuts across
+    // the main one, or if it is required and its domains are far apart.
     let others = cluster.levelsWidestFirst.filter { level in
       if cluster.requiredLevels.contains(level), DomainType(level).has(.distant) { return true }
       return DomainType(level).has(.crossing) || DomainType(main).has(.crossing)
@@ -268,6 +282,9 @@ struct Headline {
     Service.allCases.first { assessment.status(of: $0) == .down }
   }
 
+  /// The reason why the control plane is down: a failed dependency, or else startup errors, or else
+  /// the symptom of the first service that is down. Components that will not start are always
+  /// named.
   private var outageCause: String {
     let dependency = assessment.dependencies(stopping: .controlPlane).first?.failure
     if dependency == nil, let programs = componentsFailingToStart {
@@ -302,7 +319,8 @@ struct Headline {
       return Words.listed(failingPrograms + (allBalancersFail ? failingBalancers : []))
     }
 
-    // The service's own component starts, which leaves the load balancers as the cause.
+    // The service's own component starts. The load balancers that reject their config are the cause
+    // only if fixing the startup errors brings the control plane up.
     guard assessment.onceStarted != nil, !failingBalancers.isEmpty else { return nil }
     return Words.listed(failingBalancers + failingPrograms)
   }

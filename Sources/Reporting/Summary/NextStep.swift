@@ -18,8 +18,10 @@ package enum NextStep: Hashable, Sendable {
     /// The zone of each control-plane node.
     case nodeZones([String])
     case inventoryGroups([String])
+    /// `isSeen` is false if the address is only an example. The step then shows a placeholder.
     case endpoint(String, isSeen: Bool)
-    /// `count` is the number that was found. `domains` has the failure domain of each, if that matters.
+    /// `count` is the number that was found. `domains` has the failure domain of each, if that
+    /// matters, and `level` is its type. `isSeen` is true if all values come from the input.
     case balancers(
       LoadBalancer.Kind?, count: Int, level: String, domains: [String]?, vip: String?, isSeen: Bool)
     /// The control-plane nodes share the address on a line that haplan does not evaluate.

@@ -14,6 +14,8 @@ extension NextStep {
   /// Whether the step is to run `haplan init --clusters`, which drafts the entries of all clusters.
   var usesDraft: Bool {
     guard case .declare(let settings, let entry) = self else { return false }
+    // The draft is for a config without a `clusters` section. Clusters that share an inventory, and
+    // a VIP to confirm, get a YAML example instead.
     return [.nothing, .file].contains(entry.existing) && entry.others.isEmpty
       && !settings.contains { $0.holder != nil }
   }
@@ -30,6 +32,7 @@ extension NextStep {
     }
   }
 
+  /// The step as an imperative, such as `pass the number of nodes with --control-planes N`.
   private var instruction: String {
     func input(_ config: String?) -> String {
       config.map { "the cluster's `paths` in \($0)" } ?? "the input"
@@ -194,6 +197,7 @@ extension NextStep.Setting {
     var commonKeys: [FlowKey] = []
     if let kind, kind != .other { commonKeys.append(FlowKey("kind", kind.rawValue)) }
     let isManaged = kind?.isSelfHosted == false
+    // `exampleHost` is a made-up address for a VIP that the input does not show.
     if let vip, isSeen || vip != SharedEndpoint.exampleHost {
       commonKeys.append(FlowKey("vip", YAMLText.scalar(vip)))
     } else if !isSeen, !isManaged {

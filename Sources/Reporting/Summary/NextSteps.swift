@@ -2,7 +2,11 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// Chooses the steps that settle the questions of a summary, for the kind of input that the user has.
+/// Chooses the `Next` lines of a summary: the steps that confirm an assumption or provide a missing
+/// fact.
+///
+/// The `ask…` methods do not prompt. They record either a step, such as adding the output of
+/// `kubectl get nodes`, or a setting: a fact for the user to write into a spec or `.haplan.yaml`.
 struct NextSteps {
   /// The steps to take now, the most useful first.
   private(set) var first: [NextStep] = []
@@ -29,7 +33,7 @@ struct NextSteps {
 
     if cluster.stated.isStarter { steps.append(.editStarterSpec) }
     let evaluations = cluster.unevaluated.compactMap(\.evaluation).uniqued.map(NextStep.evaluate)
-    // Nothing else is known about such an overlay, so there is nothing else to ask.
+    // An unevaluated Kustomize overlay may change anything, so ask only for its output.
     guard !cluster.hasMissingFact(on: .overlay) else {
       first = evaluations
       return
@@ -45,21 +49,24 @@ struct NextSteps {
   }
 
   private mutating func askMissingFacts() {
-    // More facts cannot undo a single point of failure, but they can show that a machine is one too.
+    // Once a machine is known to be a single point of failure, more facts rarely change the
+    // verdict. If only a failure domain is one, they may still show that a machine is one too.
     if assessment.standing != .fatal || assessment.survivesAnyMachine {
       askCounts()
       askClientAccess()
       askPlacement()
       askEtcdEndpoints()
     } else if cluster.stated.site?.holder != nil, cluster.apiServers.count > 1 {
+      // The exception: the scan found a line that may define a VIP for these API servers.
       askClientAccess()
     }
   }
 
   /// Adds the one step that states all of `settings`, if there are any.
   private mutating func addSettingsStep(onlyConfirmsGuess: Bool) {
-    // The `Source` line labels a guess, and a complete verdict needs no step to confirm it.
-    // A fault does, because it is only a warning until then.
+    // The summary's `Source` line already marks a guessed node count, so its confirmation can wait
+    // if the topology is complete. It cannot wait if there is a single point of failure, which is
+    // only a warning until the count is confirmed.
     let canWait =
       onlyConfirmsGuess && assessment.standing != .fatal && cluster.isControlPlaneComplete
       && !cluster.hasSupposed
@@ -77,18 +84,19 @@ struct NextSteps {
     steps = steps.uniqued
 
     // A new entry would not list the files that another step adds, so those come in another round.
-    let isNewEntry = settingsIndex != nil && entry != nil && entry?.existing != .entry
+    let isNewEntry = settingsIndex != nil && canUseConfigEntry && entry?.existing != .entry
     let thisRound = Array(steps.prefix(isNewEntry ? 1 : Self.limit))
     let laterRounds = steps.dropFirst(thisRound.count) + further
 
     // The tool's real output comes first, and the user's own statement is the alternative.
-    let candidates = evaluations.prefix(1) + growth + thisRound
+    let candidates = evaluations.prefix(1) + singleNodeSteps + thisRound
     first = Array(candidates.prefix(Self.limit))
     further = Array(candidates.dropFirst(Self.limit)) + evaluations.dropFirst() + laterRounds
   }
 
-  /// The step for a kubeadm node that no other can join, unless the config has changed since.
-  private var growth: [NextStep] {
+  /// The step to grow a kubeadm cluster that has no `controlPlaneEndpoint`, without which no other
+  /// control-plane node can join. It is empty for any other cluster.
+  private var singleNodeSteps: [NextStep] {
     guard cluster.formats == [.kubeadm], cluster.endpoint == nil, !cluster.isControlPlaneComplete,
       cluster.controlPlaneNodes.count <= 1, assessment.standing != .fatal,
       cluster.missingFacts(on: .endpoint).isEmpty
@@ -102,13 +110,19 @@ struct NextSteps {
       ?? (cluster.formats == [.haplan] ? .spec(path: "the spec") : .mergedSpec)
   }
 
+  /// The cluster's entry under `clusters` in `.haplan.yaml`, which may not exist yet.
   private var entry: ClusterSite.Entry? { cluster.stated.site?.entry }
+
+  /// Whether further facts go into `.haplan.yaml`, in an existing entry or a new one.
+  private var canUseConfigEntry: Bool { entry != nil }
 
   private var specPath: String? { if case .spec(let path) = home { path } else { nil } }
 
   /// The config that lists the cluster's files, if one does.
   private var listingConfig: String? { entry?.existing == .entry ? entry?.config : nil }
 
+  /// The step that states all of `settings`. It is `nil` if they have no place, because the
+  /// cluster's files describe other clusters too.
   private var settingsStep: NextStep? {
     switch home {
     case .entry(let entry): .declare(settings, entry)
@@ -121,6 +135,7 @@ struct NextSteps {
     }
   }
 
+  /// Adds a setting. The first one determines the position of `settingsStep` among the steps.
   private mutating func ask(_ setting: NextStep.Setting) {
     settingsIndex = settingsIndex ?? steps.count
     settings.append(setting)
@@ -137,7 +152,7 @@ struct NextSteps {
     guard let source = cluster.stated.countSource, let entry else { return }
     // The entries for the clusters of one inventory need their groups, even if those are certain.
     guard !source.caveats.isEmpty || !entry.others.isEmpty else { return }
-    // The key cannot select a group of an inventory that is quoted on a page.
+    // `control-plane-group` cannot select a group of an inventory that a documentation page quotes.
     if let groups = source.groups, !PathName.isPage(source.path) {
       return ask(.inventoryGroups(groups))
     }
@@ -148,16 +163,19 @@ struct NextSteps {
   private mutating func askCounts() {
     let nodeCount = cluster.controlPlaneNodes.count
     if cluster.controlPlaneBasis == .seen {
-      askNodeCount(nodeCount)
+      // The nodes that were found are only assumed to be all.
+      askNodeCount(flagValue: nodeCount)
     } else if !cluster.isControlPlaneComplete {
       if assessment.isEtcdOnly, !cluster.etcd.isComplete { ask(for: cluster.memberListing) }
-      askNodeCount(max(3, nodeCount))
+      // The count is unknown, so suppose at least the typical 3 nodes.
+      askNodeCount(flagValue: max(3, nodeCount))
     }
 
     for condition in cluster.conditions {
       switch condition.kind {
       case .assumed(.membersFound): ask(for: condition.listing)
-      // A declared count or group implies stacked etcd, unless a file says otherwise.
+      // The node count that `settings` asks for will imply stacked etcd, unless a file lists
+      // members.
       case .unknownEtcd where settings.isEmpty || !cluster.etcd.members.isEmpty:
         ask(for: condition.listing)
       default: break
@@ -171,25 +189,39 @@ struct NextSteps {
     if !cluster.etcd.isComplete, cluster.datastoreName == nil { ask(for: cluster.memberListing) }
   }
 
-  /// Asks for the node count in the way that suits the input, and keeps the other ways for later.
-  private mutating func askNodeCount(_ count: Int) {
-    let listing = NextStep.add(cluster.nodeListing, config: listingConfig)
+  /// Asks for the number of control-plane nodes. The user can add a node list to the input, set
+  /// `control-planes` in `.haplan.yaml`, or pass `--control-planes`, for which `flagValue` is the
+  /// likely value. One way is suggested now, and the alternatives go to `further`.
+  private mutating func askNodeCount(flagValue: Int) {
+    let addNodeList = NextStep.add(cluster.nodeListing, config: listingConfig)
+    let passFlag = NextStep.passNodeCount(flagValue)
+
+    // A running cluster can list its nodes, unless its node list has already shown no control plane.
     let isRunning = cluster.formats.contains { $0.has(.showsRunningCluster) }
-    // The output of a running cluster is best completed with more output, unless its nodes are hidden.
     let canListNodes = isRunning && !cluster.hasMissingFact(on: .hiddenControlPlane)
+
     if canListNodes || specPath != nil {
-      steps.append(listing)
-      further.append(.passNodeCount(count))
-    } else if entry != nil {
-      if settings.isEmpty {
-        ask(
-          cluster.controlPlaneBasis == .seen
-            ? .foundNodes : .nodeCount(max(1, cluster.controlPlaneNodes.count)))
-      }
-      further += [.passNodeCount(count), listing]
+      steps.append(addNodeList)
+      further.append(passFlag)
+    } else if canUseConfigEntry {
+      askNodeCountInConfigEntry()
+      further += [passFlag, addNodeList]
     } else {
-      steps.append(.passNodeCount(count))
-      further.append(listing)
+      steps.append(passFlag)
+      further.append(addNodeList)
+    }
+  }
+
+  /// Asks for `control-planes: found` in `.haplan.yaml` if the nodes that were found are assumed to
+  /// be all, and otherwise for `control-planes: N`.
+  private mutating func askNodeCountInConfigEntry() {
+    // At this point, a setting can only come from `confirmGuessedCount`, and gives the count too.
+    guard settings.isEmpty else { return }
+
+    if cluster.controlPlaneBasis == .seen {
+      ask(.foundNodes)
+    } else {
+      ask(.nodeCount(max(1, cluster.controlPlaneNodes.count)))
     }
   }
 
@@ -201,12 +233,13 @@ struct NextSteps {
   private mutating func askClientAccess() {
     if evidence.unknown.contains(.endpoint) { return askEndpoint() }
     guard needsBalancers else { return }
+    // The scan found a line that may define the VIP, so the user only has to confirm it.
     if let holder = cluster.stated.site?.holder { return ask(.holder(holder)) }
 
     let listener = balancers.apiListener
     let vip = balancers.likelyVIP(listener: listener?.host)
     let address = vip ?? SharedEndpoint.exampleHost
-    if cluster.endpoint == nil, vip != nil, entry != nil {
+    if cluster.endpoint == nil, vip != nil, canUseConfigEntry {
       ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: true))
     }
     askBalancers(at: address)
@@ -214,9 +247,10 @@ struct NextSteps {
 
   /// Asks for the address that clients use, in a cluster without a known load balancer or VIP.
   private mutating func askEndpoint() {
+    // The endpoint is a DNS name, so the missing fact is the load balancer or the nodes behind it.
     if endpointName != nil { return askBalancers(at: SharedEndpoint.exampleHost) }
 
-    let canDeclareEndpoint = entry != nil && cluster.stated.declaration?.endpoint == nil
+    let canDeclareEndpoint = canUseConfigEntry && cluster.stated.declaration?.endpoint == nil
     guard cluster.endpoint == nil || canDeclareEndpoint else { return }
 
     let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
@@ -231,7 +265,7 @@ struct NextSteps {
     let assumesSharedAddress = evidence.assumed.contains {
       if case .sharedAddress = $0 { true } else { false }
     }
-    return assumesSharedAddress && entry != nil
+    return assumesSharedAddress && canUseConfigEntry
   }
 
   /// Whether the load balancers would be the next question as soon as the node count is known.
@@ -265,6 +299,7 @@ struct NextSteps {
   /// Machines whose zone is unknown are all put in one, which claims no redundancy.
   static let exampleZone = "a"
 
+  /// Asks for the failure domains of the machines and dependencies that have none.
   private mutating func askPlacement() {
     for unknown in evidence.unknown {
       switch unknown {
@@ -291,10 +326,11 @@ struct NextSteps {
 
     let unnamedBalancers = balancers.shared.filter(\.isUnnamed).map(\.name)
     let nodeNames = cluster.controlPlaneNodes.map(\.name)
+    // A spec that only counts its load balancers (`count: 2`) can count them by zone instead.
     if level == "zone", unplaced == unnamedBalancers, let specPath {
       let zones = cluster.places.filter { $0.level == level }.flatMap(\.names).uniqued
       steps.append(.placeBalancers(unplaced, zones: zones, spec: specPath))
-    } else if level == "zone", entry != nil, unplaced.allSatisfy(nodeNames.contains) {
+    } else if level == "zone", canUseConfigEntry, unplaced.allSatisfy(nodeNames.contains) {
       // An entry can place only the control-plane nodes, and only in zones.
       askNodeZones()
     } else {
@@ -315,6 +351,8 @@ struct NextSteps {
     ask(.nodeZones(zones))
   }
 
+  /// Asks for kube-apiserver's config if `--etcd-servers` is only assumed to list every member,
+  /// unless the input is a spec alone.
   private mutating func askEtcdEndpoints() {
     let isSpec = cluster.formats == [.haplan] && specPath != nil
     guard evidence.assumed.contains(.allEtcdEndpoints), !isSpec else { return }

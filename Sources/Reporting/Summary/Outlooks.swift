@@ -9,8 +9,11 @@ extension Summary.Line {
 }
 
 extension [Summary.Line] {
-  /// Returns the results of a fix. If a command edits the cluster, "After the fix" is what it leaves.
-  /// `advised` is the cluster with the changes that the user has to make too.
+  /// Returns the lines with the headline that the cluster would have after a fix.
+  ///
+  /// `fixed` is the cluster after the automatic edits, and `advised` has the manual changes too.
+  /// With both, the lines are "After the fix" and, if it differs, "After all changes". Either one
+  /// alone is "After the fix". An incomplete topology gets no line.
   static func outlooks(ofCommand fixed: Assessment?, ofAdvice advised: Cluster?) -> Self {
     func title(_ assessment: Assessment?) -> String? {
       guard let assessment, assessment.cluster.isControlPlaneComplete,

@@ -30,11 +30,12 @@ struct SharedSteps {
 }
 
 extension NextStep {
-  /// A value that is equal for the steps that the user takes at once.
+  /// A key that is equal if one action completes the steps of several clusters: drafting the same
+  /// `.haplan.yaml`, or making the same edit to the same spec. It is `nil` for any other step.
   fileprivate var sharingKey: String? {
     switch self {
     case .declare(_, let entry): usesDraft ? entry.config : nil
-    case .editSpec, .placeDependencies, .placeMachines(_, _, .some): text
+    case .editSpec, .placeDependencies, .placeMachines(_, _, spec: .some): text
     default: nil
     }
   }

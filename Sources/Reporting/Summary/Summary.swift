@@ -93,8 +93,10 @@ package struct Summary: Hashable, Sendable {
 
   /// Removes the lines that only repeat the input or another line.
   mutating func removeRepetition(of cluster: Cluster) {
+    // A spec without a header already states the topology in haplan's own terms.
     if cluster.stated.lacksHeader, !cluster.stated.isDescription { readAs = nil }
     assumed.removeAll { $0 == .sharedLeaseFlags }
+    // That step's text already says that the load balancer was not checked.
     if next.contains(where: \.asksOnlyForBalancers) {
       unknown.removeAll { $0 == .clientAccess(balancersFound: 0) || $0 == .balancerRedundancy }
     }
@@ -115,10 +117,13 @@ package struct Summary: Hashable, Sendable {
   /// The grade for an icon, which is never healthy for a cluster that fails `check`.
   var overallStanding: VerdictLevel { unmet.isEmpty && errors.isEmpty ? standing : .fatal }
 
-  /// The lines below the headline, in reading order, with one item each.
+  /// The lines below the headline, in reading order. `[Line](label, texts)` creates a line for each
+  /// text that is not `nil`.
   package var lines: [Line] {
     let reported = "`haplan check` reports \(Words.few(errors.uniqued))"
-    var lines = [Line]("Errors", errors.count > unmet.count ? [reported] : [])
+    // An unmet requirement is an error too, but the title already reports it.
+    let hasOtherErrors = errors.count > unmet.count
+    var lines = [Line]("Errors", hasOtherErrors ? [reported] : [])
     lines += [Line]("Source", [source]) + [Line]("Read as", [readAs ?? found])
     lines += [Line]("Not read", [unreadLine])
     lines += [Line]("Now", [now == headline ? nil : now])
@@ -159,6 +164,7 @@ extension Assessment {
     var summary = designSummary
     guard let repairStep else { return summary }
 
+    // Something has failed: report that in the headline, and the design under "Once repaired".
     if !cluster.failures.isEmpty, let now = summary.now, summary.onceFixed == nil {
       let headlineHoldsAfterRepair =
         !cluster.hasSupposed && cluster.etcd.members.allSatisfy(\.canVote)
@@ -166,6 +172,7 @@ extension Assessment {
       summary.replaceHeadline(withDamage: now)
       if isEndangered { summary.standing = .fatal }
     }
+    // The only sign of a fault is an error message that was pasted, or that a live query returned.
     if case .reported(let error, _) = damage {
       summary.onceFixed = summary.onceFixed ?? summary.headline
       summary.replaceHeadline(withDamage: error.meaning)
@@ -202,6 +209,7 @@ extension Assessment {
 
   /// Returns `standing`, lowered for the faults and doubts that the summary adds to it.
   private func grade(of claim: Headline) -> VerdictLevel {
+    // Agree with `check`: a crash that it reports only as a note does not lower the grade.
     let isCrashFatal = claim.fatalCrash != nil && rules?.onlyNotesCrash(self) != true
     if claim.componentsFailingOnEveryNode != nil || isCrashFatal { return .fatal }
     guard standing == .sound else { return standing }
@@ -243,6 +251,7 @@ extension Assessment {
     if isStandaloneServer {
       return ["start the server with --cluster-init and join two more servers to it"]
     }
+    // A node whose address has changed needs a repair, not another topology.
     if case .moved = damage { return [] }
     // A change to the design may be the very thing that has just failed.
     if case .reported = damage { return [] }

@@ -35,7 +35,8 @@ extension Unknown {
 }
 
 extension Assumption {
-  /// The assumption as a clause, without the key that would settle it.
+  /// The assumption as a clause for a reviewer. Unlike `text`, it describes where etcd runs without
+  /// naming config keys, which only concern the author.
   var reviewText: String {
     switch self {
     case .noEtcdKey, .etcdTopology(.stacked): Assumption.stackedEtcd.text

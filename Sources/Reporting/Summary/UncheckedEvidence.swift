@@ -48,10 +48,11 @@ extension Cluster {
       $0.kind.isSelfHosted && !$0.isSeenRunning && $0.stoppedProgram == nil
     }
     let hosts = unseen.map(machine(of:)).uniqued.filter { !downMachines.contains($0) }
-    let canAsk =
+    // Talos has no SSH, kube-vip runs as a pod, and a host that was already read shows nothing new.
+    let wouldSSHHelp =
       managingTool != .talos && unseen.contains { $0.kind != .kubeVIP }
       && !hosts.contains { stated.presence.hosts[$0] != nil }
-    return hosts.isEmpty ? [] : [.balancers(hosts: hosts, canAsk: canAsk)]
+    return hosts.isEmpty ? [] : [.balancers(hosts: hosts, canAsk: wouldSSHHelp)]
   }
 
   /// The distribution, if it is known from the nodes.
@@ -87,12 +88,14 @@ extension Cluster {
     let onDisk = certificates.filter(\.isOnDisk)
     let readServers = onDisk.filter { !$0.role.isOfMember }.map(\.machine)
     let unreadServers = servers.filter { !readServers.contains($0) }
+    // `nil` means all nodes.
     if unreadServers.count == servers.count { return [.certificates(on: nil)] }
 
     let readEtcdHosts = onDisk.filter(\.role.isOfMember).map(\.machine)
     let tlsMembers = etcd.members.filter { member in
       !member.clientURLs.contains { $0.value.hasPrefix("http:") }
     }
+    // Omit the machines that `unreadServers` already reports.
     let unreadEtcdHosts = tlsMembers.map { machine(ofMember: $0.name) }
       .filter { !readEtcdHosts.contains($0) && !unreadServers.contains($0) }
 
