@@ -34,6 +34,7 @@ extension Assessment {
   /// The causes of downtime that the availability omits.
   var availabilityOmissions: [String] {
     let processes: [FailureClass] = [.etcdMember, .apiServer, .loadBalancer]
+    // If no process has a failure rate, "processes" covers them all. Otherwise, name each type.
     let hasRatedProcess = failureRates.flatMap(\.elements).contains {
       processes.contains($0.failureClass)
     }
@@ -85,6 +86,8 @@ extension Assessment {
     return "\(noun) \(Words.few(elements.map(\.name)))"
   }
 
+  /// Returns a phrase such as `each node down 1% of the time`. If the repair time (MTTR) is known,
+  /// it adds that and the mean time between failures (MTBF).
   private func phrase(_ rate: Assumptions.FailureRate, _ elements: [Element]) -> String {
     let subject = subject(for: elements)
     let share = "down \(SignificantDigits.two(rate.unavailability * 100))% of the time"
@@ -92,6 +95,7 @@ extension Assessment {
       return "\(subject) \(share)"
     }
     func duration(_ hours: Double) -> String {
+      // The cap keeps the conversion to `Int` from overflowing.
       Timestamp.duration(Int(min(1e15, hours * 3600).rounded()))
     }
     let hoursBetweenFailures = repair * (1 - rate.unavailability) / rate.unavailability

@@ -4,7 +4,8 @@ internal import Syntax
 
 /// Puts the verified changes into words.
 enum ChangeSentence {
-  /// Returns the changes in order, for the Fix lines of a summary.
+  /// Returns a summary's `Fix` lines: the changes for fault tolerance, and then those for unmet
+  /// requirements on failover times and backups.
   static func fix(_ assessment: Assessment) -> [String] {
     advice(assessment) + assessment.requirements.compactMap(assessment.remedy).map(\.text)
   }

@@ -17,10 +17,13 @@ package enum ClientWords {
 
   /// Returns the note for a drain that cuts off clients, or `nil` if it cuts off none.
   static func note(_ assessment: Assessment, draining machines: [String]) -> String? {
+    // A name may be that of a node or of another machine, so fail both.
     let elements = machines.flatMap { [Element(.node, $0), Element(.machine, $0)] }
     let gone = Array(assessment.now?.gone ?? [])
-    let already = cutOff(assessment, afterFailing: gone)
-    let names = cutOff(assessment, afterFailing: gone + elements).filter { !already.contains($0) }
+    let alreadyCutOff = cutOff(assessment, afterFailing: gone)
+    let names = cutOff(assessment, afterFailing: gone + elements).filter {
+      !alreadyCutOff.contains($0)
+    }
     return names.isEmpty ? nil : "this cuts off \(Words.few(names)) from the API"
   }
 

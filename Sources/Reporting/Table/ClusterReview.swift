@@ -27,13 +27,14 @@ package struct ClusterReview {
   /// The steps that would prove a requirement, which concern the author and not the reviewer.
   var authorSteps: [String] { findings.filter(\.isAboutProof).compactMap(\.help).uniqued }
 
-  /// Sets the result of all the changes that the findings list.
-  package mutating func addResult(of cluster: ClusterReport) {
-    fixed = (cluster.advisedCluster ?? cluster.fixedCluster).map { Assessment($0) }
-    if cluster.advisedCluster != nil, cluster.fixedCluster != nil {
+  /// Sets the result of all the changes that the findings list. `fixedCluster` has only the
+  /// automatic edits, and `advisedCluster` has the manual changes too.
+  package mutating func addResult(of report: ClusterReport) {
+    fixed = (report.advisedCluster ?? report.fixedCluster).map { Assessment($0) }
+    if report.advisedCluster != nil, report.fixedCluster != nil {
       fixedLabel = Summary.Line.afterAllChanges
     }
-    if let grown = fixed?.cluster, cluster.cluster.apiServers.count == 1 {
+    if let grown = fixed?.cluster, report.cluster.apiServers.count == 1 {
       needsSharedEndpoint = grown.apiServers.count > 1 && grown.balancers.isEmpty
     }
   }
@@ -51,8 +52,9 @@ package struct ClusterReview {
     return grid(namingRules: namingRules).blocks + rest
   }
 
-  /// The findings that no other part of the page covers. An unread key is under "Not covered", and a
-  /// requirement has its own row, so it is a finding only for the sake of its fix.
+  /// The findings that no other part of the page covers. Unread keys are under "Not covered".
+  /// Requirements have their own table, so an unmet one is listed only if it needs a change that
+  /// the other findings do not.
   private var listedFindings: [Finding] {
     let candidates = findings.filter { $0.rule != "description-key-unread" && !$0.isAboutProof }
       .map(\.withOneRemedy)
@@ -60,7 +62,7 @@ package struct ClusterReview {
 
     return candidates.filter { finding in
       guard finding.rule == Catalog.unmetRequirement.name else { return true }
-      return !finding.isFixed(with: faults)
+      return !finding.needsNoChange(beyond: faults)
     }
   }
 
@@ -110,8 +112,8 @@ extension Finding {
     return "\(ImprovementWording.joined(steps)), in addition to the other changes"
   }
 
-  /// Returns whether the fixes of other findings, alone or together, are the whole fix of this one.
-  fileprivate func isFixed(with others: [Finding]) -> Bool {
+  /// Returns whether this finding has no remedy, or the remedies of `others` include all its steps.
+  fileprivate func needsNoChange(beyond others: [Finding]) -> Bool {
     guard remedy != nil else { return true }
     return !remedySteps.isEmpty && Set(remedySteps).isSubset(of: others.flatMap(\.remedySteps))
   }

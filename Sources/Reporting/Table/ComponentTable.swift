@@ -62,6 +62,8 @@ struct ComponentTable {
     FailoverWords(rows: rows, cluster: cluster, includesReconnection: reconnection != nil)
   }
 
+  /// Returns a row for the main etcd, and for each separate one, such as that for events. `working`
+  /// is the assessment without the machines and services that are already down.
   private static func etcdRows(
     _ assessment: Assessment, in working: Assessment, times: FailoverTimes
   ) -> [Row] {
@@ -88,6 +90,7 @@ struct ComponentTable {
     }
   }
 
+  /// Returns the rows for the components other than etcd.
   private static func otherRows(
     _ assessment: Assessment, in working: Assessment, times: FailoverTimes
   ) -> [Row] {
@@ -102,11 +105,12 @@ struct ComponentTable {
       let isBalancer = failureClass == .loadBalancer
       guard state.total > 0 || (isBalancer && hasSharedBalancer) else { return nil }
 
+      // If the input mentions a load balancer without a count, a standby cannot be ruled out.
       let mayHaveMore = isBalancer && assessment.entryPoint.isUncounted
       let hasStandby = state.up > 1 && !assessment.cluster.lacksElection(failureClass)
       let canFailOver =
         mayHaveMore
-        || (state.canFailOver && hasStandby && !assessment.entryPoint.bypasses(failureClass))
+        || (state.canFailOver && hasStandby && !assessment.entryPoint.usesOnlyOne(failureClass))
       return Row(
         failureClass: failureClass, state: state, title: title, canFailOver: canFailOver,
         failover: canFailOver ? times.durationText(for: failureClass) : nil)
@@ -153,6 +157,8 @@ struct ComponentTable {
     return [title, .init(instances), .init("\(state.minimum)"), tolerance]
   }
 
+  /// Returns the component's name, highlighted for a fault that the figures do not show.
+  /// `looksHealthy` is false if the "Can lose" cell is already highlighted.
   private func titleCell(of row: Row, looksHealthy: Bool) -> ReviewGrid.Cell {
     if cluster.lacksElection(row.failureClass) {
       return .init(row.title, detail: "no leader election, so the replicas conflict", .alarm)
@@ -185,7 +191,7 @@ struct ComponentTable {
     switch component {
     case .etcdMember: etcdLimitation
     case .apiServer where keepsVIP: "the VIP stays on a node whose API server has stopped"
-    case _ where entryPoint.bypasses(component): "clients connect to only one of them"
+    case _ where entryPoint.usesOnlyOne(component): "clients connect to only one of them"
     case .apiServer: "clients or controllers reach only some of them"
     case .loadBalancer: balancerLimitation
     default: "only some of them reach an API server"
@@ -196,7 +202,8 @@ struct ComponentTable {
   private var etcdLimitation: String {
     let listed = Set(cluster.apiServers.flatMap(\.servers.members)).sorted()
     guard listed.count < cluster.etcd.voters.count else {
-      if entryPoint.bypasses(.apiServer), cluster.isEtcdAssumedLocal {
+      // Together, the API servers list enough members, so the cause is in how clients reach them.
+      if entryPoint.usesOnlyOne(.apiServer), cluster.isEtcdAssumedLocal {
         return "clients connect to only one API server, which needs its local member"
       }
       return keepsVIP
@@ -211,6 +218,7 @@ struct ComponentTable {
     return "\(subject) only \(members)"
   }
 
+  /// The reason why one load balancer cannot always replace another, if it is known.
   private var balancerLimitation: String? {
     let used = entryPoint.balancers
     if used.count < cluster.balancers.count(where: { $0.kind != .nodeLocal }) {
@@ -249,7 +257,8 @@ struct ComponentTable {
 
 extension EntryPoint {
   /// Returns whether clients use the address of one instance of a component, and so cannot fail over.
-  fileprivate func bypasses(_ component: FailureClass) -> Bool {
+  fileprivate func usesOnlyOne(_ component: FailureClass) -> Bool {
+    // The one machine is a load balancer if the path has any, and otherwise an API server.
     kind == .oneMachine && component == (balancers.isEmpty ? .apiServer : .loadBalancer)
   }
 }

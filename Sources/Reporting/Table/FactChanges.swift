@@ -62,6 +62,7 @@ struct FactChanges {
         if changedSubjects.contains(String(type)) { return nil }
       }
 
+      // `.controlPlane` only combines the other services, so it is neither named nor counted.
       let services = group.compactMap(\.service).uniqued.filter { $0 != .controlPlane }
       let affectsAll = services.isEmpty || services.count == Service.allCases.count - 1
       if affectsAll { return change.text }
@@ -130,6 +131,7 @@ struct FactChanges {
     guard let old else {
       return key.service != nil || key.subject.hasPrefix(TableFacts.requirement)
     }
+    // "0 of 3" means that no failure is tolerated.
     if old == "unknown" { return new == "down" || new?.hasPrefix("0 of ") == true }
     guard let new else { return true }
 
@@ -139,6 +141,7 @@ struct FactChanges {
 
   /// Returns whether a stated range of seconds, such as `13.0 to 23.8`, covers the current one.
   private static func range(_ old: String?, contains new: String?) -> Bool {
+    // A table that stated no range cannot be wrong about it.
     guard let old else { return true }
     let bounds = [old, new ?? ""].flatMap { $0.split(separator: " to ").compactMap { Double($0) } }
     guard bounds.count == 4 else { return false }
@@ -148,7 +151,9 @@ struct FactChanges {
     return stated.earliest <= current.earliest && current.latest <= stated.latest
   }
 
-  /// Returns a description of the change, or `nil` if there is none.
+  /// Returns a description such as `zone: 1 → 0` or `now stopped by zone:a`, or `nil` if nothing
+  /// changed. A `nil` value means that the fact is absent. An empty `subject` is the status of a
+  /// service.
   private static func text(_ subject: String, old: String?, new: String?) -> String? {
     guard old != new else { return nil }
     if subject.hasPrefix(unknownPrefix) {

@@ -18,7 +18,9 @@ struct FailoverTimes {
     if slowest.time.isUnbounded { return Self.unbounded }
     if let duration = slowest.time.spoken { return duration }
 
-    // The time after a crash is unknown, but the time after a power loss may be known.
+    // The time after a crash is unknown, but the time after a power loss may be known. A trigger
+    // with an empty `unless` needs nothing else to stay up, so it also fires if the whole machine
+    // is lost.
     let afterPowerLoss = finalEvents.last { $0.triggers.contains(where: \.unless.isEmpty) }
     guard let duration = afterPowerLoss?.time.spoken else { return nil }
     return "\(duration) after a power loss"
@@ -34,7 +36,8 @@ struct FailoverTimes {
     case .controllerManager: return events(.controllerManagerTakeover)
     case .scheduler: return events(.schedulerTakeover)
     case .apiServer:
-      // A backend that is kept after its etcd member crashes has a row among the failures.
+      // A proxy completes the failover by routing elsewhere; without one, the VIP has to move. Skip
+      // the events that only an etcd member's crash triggers, which the table of failures covers.
       let proxied = events(.backendDropped, .backendKept, .connectionsTimeOut).filter {
         $0.triggers.contains { $0.element.failureClass != .etcdMember }
       }

@@ -35,7 +35,7 @@ struct FailoverWords {
 
     let times = "the failover \(Words.noun("time", for: untimed.count)) of \(subjects(of: untimed))"
     guard let inputs = neededForTimes else {
-      return isManaged
+      return hasOnlyManagedBalancers
         ? "The managed load balancer determines \(times)."
         : "The config does not determine \(times)."
     }
@@ -68,7 +68,7 @@ struct FailoverWords {
     }
   }
 
-  private var isManaged: Bool {
+  private var hasOnlyManagedBalancers: Bool {
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
     return !shared.isEmpty && !shared.contains(where: \.kind.isSelfHosted)
   }
@@ -88,7 +88,7 @@ struct FailoverWords {
 
   /// Returns `nil` if the load balancer is managed, or the input already has one of these formats.
   private func missingBalancerConfig(in formats: [FormatName]) -> String? {
-    if isManaged || formats.contains(where: cluster.formats.contains) { return nil }
+    if hasOnlyManagedBalancers || formats.contains(where: cluster.formats.contains) { return nil }
     return "the load balancers' config"
   }
 }

@@ -35,7 +35,9 @@ struct FailureTable {
       kind: .failures, headings: ["Failure", heading ?? "Now", fixedLabel], rows: rows)
   }
 
-  /// Returns a row whose title is true in both columns, although the fix may add or remove machines.
+  /// Returns a row with the results before and after the fix. If the fix changes the number of
+  /// machines, the title avoids words such as "both" and "the only", which would be false in one
+  /// column.
   private func row(comparing failure: ReviewedFailure, with fixed: FailureList) -> ReviewGrid.Row {
     guard let general = now.generalizing(failure, to: fixed) else {
       return row(title(of: failure, in: now), [now, fixed].map { $0.cell(for: failure) })
@@ -60,6 +62,7 @@ extension FailureList {
   fileprivate func narrowedPhrase(for failure: ReviewedFailure) -> String? {
     let count: Int
     switch failure {
+    // A machine other than none is any 1 machine.
     case .other(.machine, than: []): count = 1
     case .any(let number, .machine): count = number
     default: return nil
@@ -78,6 +81,8 @@ extension FailureList {
     return "any \(count) \(Words.listed(nouns, "or"))"
   }
 
+  /// Returns the result of a failure that may come from another version of the cluster. It is
+  /// `removed` if this version lacks the elements that fail.
   fileprivate func cell(for failure: ReviewedFailure) -> ReviewGrid.Cell {
     if isDown { return .init("down", failure == .nothing ? .alarm : .bad) }
     return rows([failure]).first.map(cell) ?? .init("removed")
@@ -87,13 +92,14 @@ extension FailureList {
     let effect = row.effect
     let tone = tone(of: row)
     guard effect.lostServices.isEmpty else {
-      let isPartial = effect.lostServices.contains { effect.outcomes[$0] == .mayFail }
+      let isOnlyInSomeCases = effect.lostServices.contains { effect.outcomes[$0] == .mayFail }
       return .init(
-        (effect.partialLoss ?? "down") + (isPartial ? " in some cases" : ""),
+        (effect.partialLoss ?? "down") + (isOnlyInSomeCases ? " in some cases" : ""),
         detail: effect.result == .down ? briefReason(for: row) : nil, tone)
     }
 
     if effect.result == .unknown { return .init("unknown", detail: briefReason(for: row), tone) }
+    // After a cut link, the control plane may be up on one side only.
     if effect.sides.count == 1 {
       return .init("up on \(Words.spoken(effect.sides[0]))'s side", tone)
     }

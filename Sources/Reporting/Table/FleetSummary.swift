@@ -108,6 +108,7 @@ package struct FleetSummary {
 
     func lines(_ cells: [String], mark: String, _ role: Theme.Role?) -> [String] {
       let verdict = cells[Column.verdict]
+      // Not even the narrowest layout fits, so write a paragraph instead of columns.
       guard let columns else {
         return terminal.paragraph(
           "\(cells[Column.name]): \(verdict)", first: mark, rest: "    ", role)

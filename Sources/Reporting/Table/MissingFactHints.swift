@@ -10,6 +10,7 @@ package enum MissingFactHints {
     if let cluster, cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return nil }
     switch gap.topic {
     case .nodeCount where cluster?.hasMissingFact(on: .hiddenControlPlane) == true:
+      // `kubectl get nodes` has shown no control-plane node, so suggest other sources.
       let isK0s =
         cluster?.stated.versions.contains { $0.version.value.hasSubstring("+k0s") } == true
       return (isK0s ? "`k0s etcd member-list` on a controller, k0sctl.yaml" : "an inventory")
@@ -29,6 +30,7 @@ package enum MissingFactHints {
     case .kubernetesVersion: return "`kubernetesVersion` in a haplan spec, combined with --merge"
     case .machines: return "the `node` of each etcd member in a haplan spec"
     default:
+      // The fact may be a failure-domain type, such as `zone`.
       guard let cluster, cluster.levels.contains(gap.fact) else { return nil }
       return domains(gap.fact, of: cluster)
     }

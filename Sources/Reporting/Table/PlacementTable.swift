@@ -17,7 +17,8 @@ struct PlacementTable {
     cluster = assessment.cluster
     let isUncounted = assessment.entryPoint.isUncounted
     machines = PictureMachines(assessment.cluster).all.filter { machine in
-      // A managed load balancer is not a machine, and one that is only mentioned may not be one.
+      // Omit a managed load balancer (of class `.loadBalancer`), which is not a machine, and one
+      // that the input mentions without a count or a location. `tiers` are the roles of a machine.
       let isMentioned = isUncounted && machine.tiers == [.balancer] && machine.places.isEmpty
       return !machine.tiers.isEmpty && machine.element.failureClass != .loadBalancer && !isMentioned
     }
@@ -135,6 +136,8 @@ struct PlacementTable {
     guard machine.tiers == [.member], let index = machine.members.first else {
       return cluster.nodes.contains { $0.isUnnamed && $0.name == machine.name }
     }
+    // A dedicated etcd host is unnamed if it only has the generated name of its member, and no
+    // address.
     let member = cluster.etcd.members[index]
     return !member.isNameStated && member.name == machine.name && member.clientURLs.isEmpty
       && machine.address == nil

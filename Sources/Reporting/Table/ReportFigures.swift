@@ -30,10 +30,12 @@ enum ReportFigures {
   private static func figures(in node: DataNode, at path: String) -> [Figure] {
     switch node.kind {
     case .scalar:
+      // In JSON, only numbers, Booleans and null are unquoted (plain).
       if node.style != .plain || node.isNull { return [] }
       return [(path, node.text)]
     case .mapping:
-      // A row without a result only counts the components that were found.
+      // Skip a row whose tolerance is unknown: its `total` only counts the components that were
+      // found.
       if node["guaranteed"]?.isNull == true { return [] }
       return node.entries.flatMap { figures(in: $0.value, at: "\(path).\($0.key.text)") }
     case .sequence:

@@ -129,6 +129,7 @@ package struct RequirementResult {
     failures.map { "\($0.writtenName)=\($0.count)" }.joined(separator: "+")
   }
 
+  /// Returns a phrase for simultaneous failures, such as `1 zone plus 1 machine`.
   private static func words(for failures: [Requirements.Failures]) -> String {
     failures.map { failure in
       let noun =
@@ -147,6 +148,7 @@ package struct RequirementResult {
     }
   }
 
+  /// Formats a fraction with up to five decimals: 0.9995 gives `99.95%`.
   private static func percent(_ share: Double) -> String {
     "\(Int((share * 1e7).rounded()).decimals(per: 100_000))%"
   }

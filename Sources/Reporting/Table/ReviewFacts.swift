@@ -10,6 +10,8 @@ enum ReviewFacts {
   /// Returns the facts about the topology. With `hasComponents`, it omits those in the table of components.
   static func facts(_ assessment: Assessment, hasComponents: Bool) -> [Fact] {
     let cluster = assessment.cluster
+    // The table of components covers the main etcd, which has no name, if all its members are
+    // known.
     let stores = cluster.etcdClusters.filter { !hasComponents || $0.name != nil || !$0.isComplete }
     var facts = stores.map { (label: $0.title, text: etcd(cluster, $0)) }
     if let store = cluster.stated.otherDatastore {
@@ -84,6 +86,7 @@ enum ReviewFacts {
       $0.listsOnlyLocalMember(of: cluster.etcd.members)
     }
     if most == 1, isLocal {
+      // If this is only assumed, the page lists it under "Assumed" instead.
       return cluster.isEtcdAssumedLocal ? nil : "each uses its local etcd member"
     }
     if most != total { return "each lists \(most) of \(total) etcd members" }
@@ -127,14 +130,16 @@ enum ReviewFacts {
     // Consecutive load balancers of one kind share the suffix that names it.
     var groups: [(kind: String, names: [String])] = []
     for balancer in balancers {
-      let kind = balancer.kind == .kubeVIP && balancer.node != nil ? "" : kind(of: balancer)
+      let kind = balancer.kind == .kubeVIP && balancer.node != nil ? "" : kindSuffix(of: balancer)
       if groups.last?.kind != kind { groups.append((kind, [])) }
       groups[groups.count - 1].names.append(cluster.title(of: balancer))
     }
     return groups.map { $0.names.joined(separator: ", ") + $0.kind }.joined(separator: ", ")
   }
 
-  private static func kind(of balancer: LoadBalancer) -> String {
+  /// Returns a suffix such as ` (haproxy)`, or an empty string if the kind adds nothing to the
+  /// name.
+  private static func kindSuffix(of balancer: LoadBalancer) -> String {
     switch balancer.kind {
     case .other: return ""
     case .nodeLocal where balancer.name == balancer.kind.rawValue: return ""

@@ -30,6 +30,7 @@ struct ReviewTable {
 
   init(_ assessment: Assessment, of report: TableReport, name: String? = nil) {
     let review = report.reviews[assessment.cluster.name]
+    // If the input is incomplete, the figures are those of a typical topology, such as 3 nodes.
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
     let requirements = RequirementResult.all(of: assessment)
     let summary = Self.summary(of: assessment)

@@ -89,7 +89,8 @@ extension ScenarioTable {
 }
 
 extension Dependency {
-  /// The failures that take it down, as a clause without a subject.
+  /// The failures that take the dependency down, as a clause without a subject:
+  /// `goes down with zone a`, or `goes down only if db1 and db2 fail together`.
   var failureCondition: String {
     let places = replicas.map { replica in
       let domains = replica.domains.map {
@@ -99,6 +100,8 @@ extension Dependency {
     }
     guard !places.isEmpty, !places.contains(nil) else { return "runs in an unknown location" }
 
+    // A single replica is redundant too if it is in several domains of each type, such as zones a
+    // and b.
     let spansDomains =
       replicas[0].machine == nil && replicas[0].domains.allSatisfy { $0.names.count > 1 }
     let isRedundant = replicas.count > 1 || spansDomains

@@ -70,7 +70,9 @@ struct ScenarioTable {
   /// The numbered footnotes in reading order, then a general note on outages.
   let footnotes: [String]
 
-  private enum Footnote { case leader, address, notReady, unplaced, misrouted, hang }
+  private enum Footnote {
+    case leaderTakeover, vipMoves, nodesNotReady, unplacedMachine, misrouted, connectionsHang
+  }
 
   private static let footnoteMarkers = ["¹", "²", "³", "⁴", "⁵", "⁶"]
 
@@ -186,14 +188,14 @@ struct ScenarioTable {
     return switch row.outcome(in: column) {
     case .works:
       switch column {
-      case .writes where row.movesVIP: .address
-      case .writes: leavesConnectionsOpen(row, assessment) ? .hang : nil
-      case .controllers, .scheduling, .reconciliation: row.movesLeader ? .leader : nil
+      case .writes where row.movesVIP: .vipMoves
+      case .writes: leavesConnectionsOpen(row, assessment) ? .connectionsHang : nil
+      case .controllers, .scheduling, .reconciliation: row.movesLeader ? .leaderTakeover : nil
       case .heartbeats, .quorum: nil
       }
-    case .worksIfElsewhere: .unplaced
+    case .worksIfElsewhere: .unplacedMachine
     // Marking a node NotReady takes a controller manager that can still write.
-    case .mayFail, .down: column == .heartbeats && row.controllers == .works ? .notReady : nil
+    case .mayFail, .down: column == .heartbeats && row.controllers == .works ? .nodesNotReady : nil
     case .unknown: nil
     }
   }
@@ -213,6 +215,7 @@ struct ScenarioTable {
   private static func leavesConnectionsOpen(_ row: FailureMatrix.Row, _ assessment: Assessment)
     -> Bool
   {
+    // A possible change of leader is the sign that a control-plane node is among the losses.
     row.movesLeader && !assessment.balancersKeepingConnections.isEmpty
   }
 
@@ -226,13 +229,14 @@ struct ScenarioTable {
           misrouting(.writes, $0, assessment) + misrouting(.heartbeats, $0, assessment)
         }
         .uniqued)
-    case .hang: ConnectionNotes.hang(assessment)
-    case .leader: ReviewFacts.takeover(assessment)
-    case .address: "The VIP moves to another load balancer."
-    case .notReady:
+    case .connectionsHang: ConnectionNotes.hang(assessment)
+    case .leaderTakeover: ReviewFacts.takeover(assessment)
+    case .vipMoves: "The VIP moves to another load balancer."
+    case .nodesNotReady:
       "Kubelets cannot reach the API, but the controller manager can. It marks the nodes NotReady "
         + "and Services lose their endpoints, although the pods keep running."
-    case .unplaced: "Up, unless a machine whose location is unknown is in the same failure domain."
+    case .unplacedMachine:
+      "Up, unless a machine whose location is unknown is in the same failure domain."
     }
   }
 
@@ -250,7 +254,8 @@ struct ScenarioTable {
     return counts.uniqued.count == 1 && !counts[0].isEmpty ? "loses \(Words.listed(counts[0]))" : ""
   }
 
-  /// Returns the cause of the outage, or the further failures that can be tolerated.
+  /// Returns the cause of the outage for a single point of failure. For a failure that is survived,
+  /// it returns the remaining redundancy, such as `can still lose 1 more control-plane node`.
   private static func remark(_ row: FailureMatrix.Row, in list: FailureList) -> String {
     if row.listed.effect.result == .down {
       return row.failure.isSingle ? list.reason(for: row.listed) : ""
@@ -269,6 +274,8 @@ extension FailureMatrix.Row {
     outcomes[column] ?? .down
   }
 
+  /// The controller manager's outcome, whether it shares a column with the scheduler or has its
+  /// own.
   fileprivate var controllers: MatrixOutcome {
     outcomes[.controllers] ?? outcome(in: .reconciliation)
   }

@@ -98,6 +98,7 @@ package struct TableFacts {
     let domains = cluster.places.flatMap { place in place.names.map { entry(place.level, $0) } }
     let vips = cluster.balancers.compactMap(\.vip).map { entry("VIP", $0.value) }
     var entries = machines + balancers + domains + vips
+    // Without failure domains, the page has no placement table.
     if cluster.levels.isEmpty { return entries.uniqued(by: \.line) }
 
     let table = PlacementTable(assessment)
@@ -144,6 +145,7 @@ package struct TableFacts {
   static func plain(_ text: String) -> String {
     var result = ""
     for scalar in Visible.text(text).unicodeScalars {
+      // A single hyphen is harmless, but `--` could end the comment.
       if scalar == "-", result.hasSuffix("-") || result.isEmpty {
         result += "%2D"
       } else if scalar == ">" || scalar == "<" || scalar == "%" || scalar == "," {
@@ -177,8 +179,8 @@ enum Figures {
     return String(Fingerprints.hash(all).prefix(16))
   }
 
-  /// Returns the words that contain a digit, and the outcome words in table rows and in the totals
-  /// of layouts up to 9.
+  /// Returns the words that contain a digit, and those of `words` (such as "up") that are in a
+  /// Markdown or HTML table row. The line "Whole machines: …" of layouts up to 9 counts as a row.
   static func figures(of text: String, words: Set<String>) -> [String] {
     text.split(whereSeparator: \.isNewline).flatMap { line -> [String] in
       let isRow =
