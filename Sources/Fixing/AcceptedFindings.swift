@@ -11,6 +11,7 @@ struct AcceptedFindings {
   private let selected: Set<String>
   private var outagesByCluster: [String?: [RequirementOutage]] = [:]
 
+  /// Collects the outage behind each selected finding on a requirement, such as the loss of zone a.
   init(selecting selected: Set<String>, in state: FixState) {
     self.selected = selected
     if selected.isEmpty { return }
@@ -25,6 +26,8 @@ struct AcceptedFindings {
     }
   }
 
+  /// Returns whether a finding should get a suppression comment. One that is itself about a
+  /// suppression never does.
   func contains(_ finding: Finding) -> Bool {
     if finding.category == .suppression || isAboutStoppedCluster(finding) { return false }
     if selected.isEmpty || isSelected(finding) { return true }

@@ -28,6 +28,7 @@ package struct DesignReview {
       review.accepted = oneForEachOutage(review.accepted, in: assessment)
       reviews[cluster.name] = review
 
+      // Show a fix only for a finding, or for a single point of failure that nobody has suppressed.
       let hasUnacceptedSinglePoint = assessment.standing == .fatal && review.accepted.isEmpty
       guard hasUnacceptedSinglePoint || !review.findings.isEmpty else { continue }
 
@@ -35,6 +36,7 @@ package struct DesignReview {
       if cluster.failures.isEmpty, let clusterReport = checked[cluster.name] {
         review.addResult(of: clusterReport)
       }
+      // Without a finding to list the fix under, it is shown separately.
       if review.findings.isEmpty { review.otherChanges = assessment.summary.fix }
       reviews[cluster.name] = review
     }

@@ -8,6 +8,7 @@ internal import Syntax
 /// The net changes of a run, each with its position, which follows the later edits. A value that two
 /// fixes set is one change, and an edit to text that is then removed is none.
 struct EditLog {
+  /// One line of the log, such as "add the control-plane node m3", at a byte offset in its file.
   private struct Item {
     var offset: Int
     /// The imperative, or the words after it if `fix` is set.
@@ -21,8 +22,8 @@ struct EditLog {
   private struct Fix {
     var entry: FixResult.Entry
     var values: [Finding.FlagValue]
-    /// The index of the fix whose title also describes this one, or else its own.
-    var leader: Int
+    /// The index of the earlier fix that this one was merged into, or else its own index.
+    var titleIndex: Int
   }
 
   private var items: [String: [Item]] = [:]
@@ -34,8 +35,8 @@ struct EditLog {
   var applied: [FixResult.Entry] {
     fixes.map { fix in
       var entry = fix.entry
-      entry.title = fixes[fix.leader].entry.title
-      entry.isUnsafe = fixes[fix.leader].entry.isUnsafe
+      entry.title = fixes[fix.titleIndex].entry.title
+      entry.isUnsafe = fixes[fix.titleIndex].entry.isUnsafe
       return entry
     }
   }
@@ -43,11 +44,13 @@ struct EditLog {
   /// Adds the proposals that are about to be applied to `state`. `edits` has all of their edits.
   mutating func record(
     _ proposals: [Proposal], edits: EditSet, in state: FixState,
-    entry: (Finding, Finding.FixEdits) -> FixResult.Entry
+    makeEntry: (Finding, Finding.FixEdits) -> FixResult.Entry
   ) {
+    // The new edits shift the text that the existing items point to.
     let positions = edits.positionsByPath
     for (path, positions) in positions { moveItems(in: path, to: positions, by: proposals) }
 
+    // Logs each change at the offset that it has after the edits.
     func add(_ changes: [LocatedChange], cluster: String?, fix: Int? = nil) {
       for change in changes {
         let path = state.path(change.span.file)
@@ -70,7 +73,7 @@ struct EditLog {
       return findings.map { ($0, fix) }
     }
     for (finding, fix) in resolved.sorted(by: { $0.finding.span < $1.finding.span }) {
-      guard let index = addFix(entry(finding, fix), setting: fix.values) else { continue }
+      guard let index = addFix(makeEntry(finding, fix), setting: fix.values) else { continue }
 
       // Each edited file gets one line: the fix's title, followed by the flag's component, if any.
       let suffix = Self.owner(ofFlagIn: finding, state: state).map { " for \($0)" } ?? ""
@@ -90,6 +93,8 @@ struct EditLog {
   }
 
   /// Adds a fix. Returns its index, or `nil` if it became part of an earlier one for the same flag.
+  /// For example, fixes that set a lease to 15s and then to 20s are logged as one that sets it to
+  /// 20s.
   private mutating func addFix(_ entry: FixResult.Entry, setting values: [Finding.FlagValue])
     -> Int?
   {
@@ -100,9 +105,9 @@ struct EditLog {
     }
 
     let index = fixes.count
-    let leader = overriddenFix ?? index
-    fixes.append(Fix(entry: entry, values: values, leader: leader))
-    for key in flagKeys { setters[key] = leader }
+    let titleIndex = overriddenFix ?? index
+    fixes.append(Fix(entry: entry, values: values, titleIndex: titleIndex))
+    for key in flagKeys { setters[key] = titleIndex }
 
     guard let overriddenFix else { return index }
     merge(values, intoFixAt: overriddenFix, isUnsafe: entry.isUnsafe)

@@ -34,9 +34,10 @@ package struct FixAdvice {
   /// Returns the report with the command, and with its part in the fix of each finding. With
   /// `isTopologyOnly`, no command is recommended for other fixes, which saves time.
   package func added(to report: CheckReport, isTopologyOnly: Bool = false) -> CheckReport {
+    // The recommended command must be able to read the same inputs, which rules out standard input.
     guard options.isRepeatable, report.problems.isEmpty else { return report }
 
-    let run = improvement(of: report) ?? (isTopologyOnly ? nil : fixes(of: report))
+    let run = runImprove(for: report) ?? (isTopologyOnly ? nil : runCheckFix(for: report))
     guard let run else { return report }
     let count = fixedCount(report, after: run)
     guard count > 0 else { return report }
@@ -52,7 +53,7 @@ package struct FixAdvice {
   // MARK: Choosing
 
   /// Runs `check --fix`, if a finding has a fix.
-  private func fixes(of report: CheckReport) -> Run? {
+  private func runCheckFix(for report: CheckReport) -> Run? {
     let fixable = report.findings.filter(\.hasApplicableFix)
     if fixable.isEmpty { return nil }
 
@@ -72,8 +73,9 @@ package struct FixAdvice {
   }
 
   /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.
-  private func improvement(of report: CheckReport) -> Run? {
+  private func runImprove(for report: CheckReport) -> Run? {
     let faulty = clustersWithFaultyTopology(in: report)
+    // `improve` also completes a spec's `--etcd-servers`, even if the machines stay as they are.
     let withFaultyList = report.findings.filter(\.needsImproveToListMembers).compactMap(\.cluster)
     let candidates = editableClusters(of: report, among: faulty.union(withFaultyList))
     if candidates.isEmpty { return nil }
@@ -102,14 +104,14 @@ package struct FixAdvice {
 
   /// Returns the names of the clusters that have an error or a warning for `improve` to resolve.
   private func clustersWithFaultyTopology(in report: CheckReport) -> Set<String> {
-    let advised = Set(report.clusters.filter { $0.advisedCluster != nil }.map(\.name))
+    let clustersWithAdvice = Set(report.clusters.filter { $0.advisedCluster != nil }.map(\.name))
     let topologyFindings = report.findings.filter { finding in
       if finding.callsForOtherTopology { return finding.severity > .note }
 
       // An error without a fix may be about a setting that `improve` changes, such as the endpoint.
       guard finding.severity == .error, !finding.hasApplicableFix, let cluster = finding.cluster
       else { return false }
-      return advised.contains(cluster)
+      return clustersWithAdvice.contains(cluster)
     }
     return Set(topologyFindings.compactMap(\.cluster))
   }
@@ -176,6 +178,8 @@ package struct FixAdvice {
       improveList, reading: improveReading, options: optionsWithBaseline, goals: options.survive,
       refusal: refusal)
 
+    // Recommend the command only if it has work to do, and leaves the machines of sound clusters
+    // alone. `.listMembers` changes only `--etcd-servers`, so it is allowed in any cluster.
     let isNeeded =
       !result.topologyEdits.isEmpty || report.findings.contains(where: \.needsImproveToListMembers)
     let machineEdits = result.topologyEdits.filter { $0.option.changes != [.listMembers] }
@@ -193,8 +197,9 @@ package struct FixAdvice {
       clusters: result.reading.describedClusters)
   }
 
-  /// Returns whether the command has to print a patch, because haplan may write none of these files, and
-  /// the reason why it would not edit a file.
+  /// Returns how the command can edit `paths`. `isPatch` is true if haplan may write none of them,
+  /// as with read-only files, so that the command needs `--diff`. `refusal` gives the reason why it
+  /// would skip a file.
   private func access(to paths: [String], in list: InputList)
     -> (isPatch: Bool, refusal: (String) -> String?)
   {
@@ -248,6 +253,7 @@ package struct FixAdvice {
 
   /// Returns the number of findings that are gone, counting repeated ones once, as text output does.
   private func fixedCount(_ before: CheckReport, after run: Run) -> Int {
+    // Edits change lines and messages, so findings are counted by rule, severity and file.
     func counts(_ report: CheckReport, of clusters: [Cluster]) -> [[String]: Int] {
       var report = report
       let files = report.files

@@ -22,16 +22,19 @@ package struct FixAttribution {
 
     // A finding that is gone without a fix of its own was resolved by the cluster's other changes.
     let remaining = Set(after.findings.map { $0.identity(in: after.files) })
-    let edits = Dictionary(grouping: result.topologyEdits, by: \.change.cluster)
+    let editsByCluster = Dictionary(grouping: result.topologyEdits, by: \.change.cluster)
     for cluster in report.clusters {
       let resolved = indicesByCluster[cluster.name, default: []].filter {
         findings[$0].plannedFix == nil && !remaining.contains(identities[$0])
       }
-      for edit in edits[cluster.name] ?? [] { assign(edit, to: resolved, profile: cluster.profile) }
+      for edit in editsByCluster[cluster.name] ?? [] {
+        assign(edit, to: resolved, profile: cluster.profile)
+      }
       assignPrerequisites(to: resolved, in: cluster.cluster)
     }
 
     for entry in uncovered { assign(uncovered: entry) }
+    // If the run does something other than the rule's own fix, the help must describe the run.
     for index in findings.indices where findings[index].followsPlan {
       findings[index].help = findings[index].plannedFix?.title
     }
@@ -60,6 +63,7 @@ package struct FixAttribution {
   }
 
   /// Gives each finding at the `resolved` indices the steps of a topology edit that resolve it.
+  /// For example, a finding on an even member count gets the step that adds a member.
   private mutating func assign(_ edit: TopologyEdit, to resolved: [Int], profile: Profile) {
     let original = edit.improvement.original
     let view = ClusterView(
@@ -70,7 +74,7 @@ package struct FixAttribution {
 
     let removed = edit.option.changes.filter { $0.action == "remove" }.compactMap(\.machine?.name)
     for (index, share) in zip(resolved, shares) where !share.steps.isEmpty {
-      plan(share.steps, for: index)
+      appendSteps(share.steps, toFixAt: index)
       findings[index].guess = share.guess
       findings[index].mentionRemoval(of: removed)
       if edit.option.cluster.etcd.voters.count > original.etcd.voters.count {
@@ -79,8 +83,11 @@ package struct FixAttribution {
     }
   }
 
-  /// Starts the planned fix of each unmet requirement with the fixes that let the components start.
-  /// If there is neither a startup error nor a topology change, it gets the fixes of all errors.
+  /// Completes the planned fix of each unmet requirement among the `resolved` findings.
+  ///
+  /// A cluster whose API server does not start meets no requirement, so the fixes of startup errors
+  /// come before any topology change. If there is neither, the cause is unknown, and the
+  /// requirement gets the fixes of all other errors.
   private mutating func assignPrerequisites(to resolved: [Int], in cluster: Cluster) {
     let unmet = resolved.filter { findings[$0].rule == Catalog.unmetRequirement.name }
     if unmet.isEmpty { return }
@@ -98,9 +105,9 @@ package struct FixAttribution {
       let causes = hasKnownCause ? startupErrors : errors
       let prerequisites = causes.flatMap { $0.plannedFix?.steps ?? [] }
 
-      // `plan` appends, and the prerequisites must come first.
+      // Rebuild the fix, because the prerequisites must come first.
       findings[index].plannedFix = nil
-      plan(prerequisites + topologySteps, for: index)
+      appendSteps(prerequisites + topologySteps, toFixAt: index)
     }
   }
 
@@ -125,11 +132,11 @@ package struct FixAttribution {
     let inSameFile = candidates.filter { identities[$0].path == uncovered.path }
     let bestInSameFile = inSameFile.first { !findings[$0].fixes.isEmpty } ?? inSameFile.first
     guard let cause = ofSameComponent ?? bestInSameFile ?? candidates.first else { return }
-    plan([entry.title], for: cause, isUnsafe: entry.isUnsafe)
+    appendSteps([entry.title], toFixAt: cause, isUnsafe: entry.isUnsafe)
   }
 
   /// Adds steps to the planned fix of a finding.
-  private mutating func plan(_ added: [String], for index: Int, isUnsafe: Bool = false) {
+  private mutating func appendSteps(_ added: [String], toFixAt index: Int, isUnsafe: Bool = false) {
     let earlier = findings[index].plannedFix
     let steps = ((earlier?.steps ?? []) + added).uniqued
     guard !steps.isEmpty, steps != earlier?.steps else { return }
@@ -145,7 +152,8 @@ extension Finding {
     self.label = "\(label) (etcd grows to \(count) members)"
   }
 
-  /// Explains why the fix for an incomplete list omits a machine that the label calls missing.
+  /// Extends a label such as "missing m4" with "(m4 to be removed)", to explain why the fix does
+  /// not add that machine to the list.
   fileprivate mutating func mentionRemoval(of machines: [String]) {
     let named = risk.names.filter(machines.contains)
     guard let label, !named.isEmpty, !callsForOtherTopology else { return }

@@ -108,6 +108,7 @@ struct FixConflict {
 
   /// Returns a conflict for each cluster that is read differently after edits that only add comments.
   static func changedClusters(before: FixState, after: FixState) -> [FixConflict] {
+    // A summary for comparison. A cluster has changed if its summary occurs in only one state.
     func shape(_ cluster: Cluster) -> [String] {
       [cluster.name, "\(cluster.etcd.members.count) \(cluster.balancers.count)"]
         + cluster.nodes.map(\.name)

@@ -47,11 +47,13 @@ extension FixResult {
   }
 
   /// The made-up values that a fix copied into another tool's config, where no rule looks for them.
+  /// An example is the address of a new node in haproxy.cfg.
   private var copiedPlaceholders: [FixText.Task] {
-    let documents = Set(reading.models.flatMap(\.stated.machineDocuments).map(\.anchor.file))
+    // Search the files that accompany a spec or an inventory, but not those documents themselves.
+    let machineFiles = Set(reading.models.flatMap(\.stated.machineDocuments).map(\.anchor.file))
     let files = reading.models.filter { !$0.stated.machineDocuments.isEmpty }.flatMap(\.files)
       .uniqued
-    let configs = files.filter { !documents.contains($0) }.compactMap(reading.file).filter(
+    let configs = files.filter { !machineFiles.contains($0) }.compactMap(reading.file).filter(
       \.isVerbatim)
 
     return configs.flatMap { file in
@@ -111,9 +113,8 @@ extension FixResult {
   /// Counts the lines that have a made-up DNS name, including those of a multiline string, which cannot
   /// have a mark. Returns 0 for any other value, whose text may mean something else on another line.
   private func occurrences(ofHost value: MadeUpValue, in file: FileID) -> Int {
-    guard value == MadeUpValue(host: value.text), value.text.contains("."),
-      let bytes = reading.file(file)?.bytes
-    else { return 0 }
+    let isDNSName = value == MadeUpValue(host: value.text) && value.text.contains(".")
+    guard isDNSName, let bytes = reading.file(file)?.bytes else { return 0 }
     return bytes.split(separator: UInt8(ascii: "\n")).count { !value.ranges(in: $0).isEmpty }
   }
 
@@ -129,6 +130,7 @@ extension FixResult {
       return tasks(replacing: placeholders.uniqued(by: \.value), index: index)
     }
 
+    // A suggestion is never applied, so it is not reported as skipped.
     if let obstacle, obstacle != .suggestion, let fix = finding.fixes.first {
       return [task("\(fix.title) (skipped: \(obstacle.text))", at: finding.span)]
     }
@@ -141,6 +143,7 @@ extension FixResult {
   private func tasks(
     replacing placeholders: [PlaceholderIndex.Placeholder], index: PlaceholderIndex
   ) -> [FixText.Task] {
+    // A value also has its instruction, so this matches only those that ask for "a real address".
     lazy var areAddresses = placeholders.allSatisfy {
       $0.value == MadeUpValue(address: $0.value.text)
     }
@@ -151,6 +154,7 @@ extension FixResult {
     }
 
     return placeholders.map { span, value in
+      // The index has only the occurrences that a comment marks.
       let count = max(index.count(of: value), occurrences(ofHost: value, in: span.file))
       return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
     }

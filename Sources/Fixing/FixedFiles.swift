@@ -27,11 +27,12 @@ package enum FixedFiles {
   /// Standard input is always allowed, because its fixed text goes to standard output.
   package static func refusal(for list: InputList, standardInput: String?) -> (String) -> String? {
     let sources = list.sources
-    var known: [String: String?] = [:]
+    var cache: [String: String?] = [:]
     return { path in
       if path == standardInput { return nil }
-      let reason = known[path] ?? refusal(of: path, from: sources[path])
-      known[path] = .some(reason)
+      let reason = cache[path] ?? refusal(of: path, from: sources[path])
+      // `.some` caches a `nil` reason too, instead of removing the key.
+      cache[path] = .some(reason)
       return reason
     }
   }

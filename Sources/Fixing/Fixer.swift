@@ -8,6 +8,7 @@ internal import Syntax
 /// Computes the fixed files in memory, in the four steps of `run()`.
 ///
 /// Edits are applied in batches. `HarmIsolator` tries each batch first, and rejects its harmful edits.
+/// A batch is a set of `Proposal`s whose edits do not overlap, and a round is a batch that is kept.
 package struct Fixer {
   /// The edits that a run makes.
   package enum Action: Sendable {
@@ -165,6 +166,7 @@ package struct Fixer {
     for _ in 0..<Self.maxBatches {
       let proposals = plans.compactMap { plan in plan.firstProposal { !isolator.hasRejected($0) } }
       let batch = chooseBatch(from: proposals)
+      // A batch has one proposal per cluster, so only a larger one can beat the best trial.
       let coversMoreClusters = batch.count > (best?.batch.count ?? 0)
       guard coversMoreClusters else { break }
 

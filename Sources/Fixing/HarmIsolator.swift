@@ -50,7 +50,8 @@ struct HarmIsolator {
   mutating func didKeep(_ trial: Trial) {
     causedErrors.formUnion(trial.newErrors)
 
-    // A fix that conflicted with this batch may succeed on the changed file.
+    // A rule's fix that conflicted with this batch may succeed on the changed file. A topology
+    // proposal stays rejected, so that its plan moves on to the next one.
     let changedPaths = Set(trial.batch.map(\.identity.path))
     rejectionReasons = rejectionReasons.filter { proposal, _ in
       proposal.isTopology || !changedPaths.contains(proposal.path)

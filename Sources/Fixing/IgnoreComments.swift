@@ -69,6 +69,7 @@ enum IgnoreComments {
     for findings: [Finding], names: [String], above line: Range<Int>, in file: SourceFile,
     reason: String
   ) -> Proposal? {
+    // On the first line, the comment must go after any byte order mark.
     let start = max(line.lowerBound, file.byteOrderMarkLength)
     let text = file.bytes[start..<max(start, line.upperBound)]
     if PathName.isPage(file.path), text.first == UInt8(ascii: "|") { return nil }
@@ -94,6 +95,7 @@ enum IgnoreComments {
     else {
       return SuppressionSubject.name(of: finding, cluster: nil)
     }
+    // `own` is the bare name, and `text` distinguishes clusters that share it.
     let isAmbiguous = clusters.count { $0.own == cluster.own } > 1
     return SuppressionSubject.name(of: finding, cluster: isAmbiguous ? cluster.text : cluster.own)
   }

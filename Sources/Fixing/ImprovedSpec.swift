@@ -35,6 +35,7 @@ package struct ImprovedSpec {
     builder.madeUp += madeUp
 
     var notices = madeUp.map(\.instruction)
+    // The new endpoint needs a load balancer, and kube-vip is only haplan's default choice.
     if best.cluster.sharedEndpoint?.needsBalancer == true {
       notices.append("the spec has kube-vip; keepalived also works")
     }

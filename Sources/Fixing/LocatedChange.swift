@@ -2,10 +2,11 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// An imperative, and the text that it changes. `inset` is its distance from the start of the new text.
+/// A change as the user reads it, such as "add the etcd member e3", and its location in the file.
 struct LocatedChange {
   let text: String
   let span: Span
+  /// The number of bytes from the start of the edit's new text to the position to report.
   var inset = 0
   /// Whether the change only records a guess about the cluster, so that it is listed after the others.
   var isGuess = false
@@ -32,7 +33,8 @@ extension TopologyEdit {
       + initialClusterEdits.map { LocatedChange("update --initial-cluster", at: $0.span) }
   }
 
-  /// Returns the changes of one stage: its parts, the changes that they imply, and then any guess.
+  /// Returns the changes of one stage, which is the step of a plan that meets one goal. The planned
+  /// changes come first, then those that they imply, and then any guessed failure domains.
   private func locatedChanges(of stage: Improvement, _ option: Improvement.Option)
     -> [LocatedChange]
   {

@@ -51,7 +51,9 @@ struct RuleFixes {
     report.findings.contains { $0.severity > .note && $0.needsUnsafeFix && !isDesignChange($0) }
   }
 
-  /// Returns an entry for each remaining finding that has a fix.
+  /// Returns an entry for each fix or suppression comment that was not applied, with the reason.
+  /// `obstacle` gives the reason for a fix, and `refusal` the reason why a file must not get a
+  /// comment.
   func skipped(
     in state: FixState, refusal: (String) -> String?, obstacle: (Proposal) -> FixResult.Obstacle
   ) -> [FixResult.Entry] {
@@ -117,7 +119,8 @@ struct RuleFixes {
     return fix.safety == .unsafe || labeledUnsafe.contains(Self.key(finding, fix, state))
   }
 
-  /// Returns whether a finding's fix is the kind of change that the user runs `improve` for.
+  /// Returns whether the run is `improve`, and the fix completes a spec's `--etcd-servers` or meets
+  /// a requirement. The user runs `improve` for such changes, so they need no `--unsafe-fixes`.
   private func isDesignChange(_ finding: Finding) -> Bool {
     guard case .improve = way else { return false }
     return finding.listsMembersInSpec || finding.rule == Catalog.unmetRequirement.name

@@ -54,6 +54,7 @@ struct InitialClusterList {
     let lastLine = text.reversed().prefix { $0 != UInt8(ascii: "\n") }
     if lastLine.contains(UInt8(ascii: "#")) { return false }
 
+    // The key may be on an earlier line, so look back by a fixed distance.
     let letters = String(decoding: text.suffix(120).filter(\.isLetter), as: UTF8.self).inLowercase
     return ["initialcluster", "initialclustervalue"].contains(where: letters.hasSuffix)
   }
@@ -70,6 +71,7 @@ struct InitialClusterList {
   }
 
   /// Returns the edits that remove entries, each with the separator after it, or else before it.
+  /// For `a,b,c`, they delete `a,` or `,c`. There are no edits if the list would become empty.
   func removal(of indices: [Int]) -> [TextEdit] {
     guard let lastKept = entries.indices.last(where: { !indices.contains($0) }) else { return [] }
     return indices.map { index in

@@ -78,8 +78,9 @@ extension Cluster {
         + balancers.filter { !$0.isUnnamed }.map(\.name))
   }
 
-  /// Counts the machines by their components and failure domains, for comparing two clusters. Only
-  /// `names` are included, because other names are generated from a position.
+  /// Counts the machines of each description, such as "API server and member in zone a", for
+  /// comparing two clusters. A description includes a name only if it is in `names`, because other
+  /// names are generated from a position.
   fileprivate func layout(naming names: Set<String>) -> [[String]: Int] {
     var factsByNode: [Int: [String]] = [:]
     var factsWithoutNode: [[String]] = []

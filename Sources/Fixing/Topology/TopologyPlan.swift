@@ -57,6 +57,7 @@ struct TopologyPlan {
       doubtfulKey == nil, !best.parts.isEmpty
     else { return nil }
 
+    // `isWhole` is false for a subset of the changes, which need not meet the goals.
     func proposal(for option: Improvement.Option?, of improvement: Improvement, isWhole: Bool)
       -> Proposal?
     {
@@ -72,7 +73,8 @@ struct TopologyPlan {
       return other
     }
 
-    // A later stage builds on the machines of the first.
+    // Fall back to a subset of the changes. A plan may have one stage per goal, and only the first
+    // can be written alone, because later ones build on its machines.
     guard let (stage, option) = improvement.stages(of: best).first else { return nil }
     return Self.subsets(of: option.parts).firstResult { changes in
       proposal(for: stage.option(limitedTo: changes), of: stage, isWhole: false)
@@ -80,6 +82,8 @@ struct TopologyPlan {
   }
 
   /// Returns the changes of all parts, then of all but one, of all but two, and of each alone.
+  /// A part is a group of changes that must stay together, such as the addition of two etcd
+  /// members.
   private static func subsets(of parts: [[TopologyChange]]) -> [[TopologyChange]] {
     let singles = parts.indices.map { [$0] }
     let pairs = parts.indices.flatMap { second in (0..<second).map { first in [first, second] } }
@@ -96,6 +100,7 @@ struct TopologyPlan {
     guard case .change(let improvement, let best, _) = entry.answer, !best.parts.isEmpty
     else { return nil }
 
+    // Without a writer, the cluster has no document that haplan can edit.
     guard let writer = writers(improvement, best).first else {
       let change = FixResult.TopologyChange(
         cluster: cluster.name, path: files[cluster.anchor.file]?.path ?? "",

@@ -15,7 +15,7 @@ extension TopologyWriter {
   }
 
   private var subnetTask: String? {
-    let machines = strandedMachines
+    let machines = machinesLeavingSubnet
     if machines.isEmpty { return nil }
     return "update the address of \(Words.listed(machines)), if the new location has another subnet"
   }
@@ -51,7 +51,8 @@ extension TopologyWriter {
 
   /// The moved machines whose address is in a subnet that only their former failure domain has. They
   /// need a task, because an address that the user wrote is never marked as a placeholder.
-  private var strandedMachines: [String] {
+  /// An example is 10.0.1.5 leaving zone a, if no host in another zone is in 10.0.1.x.
+  private var machinesLeavingSubnet: [String] {
     let hosts = hostsWithIPAddress
     return netChanges.compactMap { change in
       guard case .move(let machine, let formerDomain, _) = change,

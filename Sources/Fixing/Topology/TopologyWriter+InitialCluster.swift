@@ -11,7 +11,7 @@ extension TopologyWriter {
 
   /// Returns the edits to the lists that the other edits do not change.
   func initialClusterEdits(besides edits: [TextEdit]) -> [TextEdit] {
-    let lists = InitialClusterList.all(in: ownBytes, of: file)
+    let lists = InitialClusterList.all(in: documentBytes, of: file)
     // If the members were read from a list, the other edits have updated it already.
     let uneditedLists = lists.filter { list in
       !edits.contains { $0.span.overlaps(list.span) || appendsEntry($0, to: list) }
@@ -67,6 +67,8 @@ extension TopologyWriter {
     return list.removal(of: removedEntries) + list.addition(of: newEntries)
   }
 
+  /// Returns whether a `name=URL` entry has the name or host of a member or of its node. A guessed
+  /// client URL is ignored, because it may belong to another member.
   private func isEntry(_ entry: InitialClusterList.Entry, of member: Member) -> Bool {
     let node = member.node.map { cluster.nodes[$0] }
     let urls = member.hasGuessedURL ? member.peerURLs : member.peerURLs + member.clientURLs
@@ -83,6 +85,7 @@ extension TopologyWriter {
     var entries: [String] = []
     for member in members {
       let machine = machineName(of: member)
+      // Unless the list uses node names, continue its numbering: `etcd3` follows `etcd2`.
       let name = usesNodeNames ? machine : (names.nextHostName ?? member.name)
       names.append(name)
       entries.append("\(name)=\(peerURL(of: machine, like: lastEntry.url))")
@@ -94,7 +97,7 @@ extension TopologyWriter {
   /// `https://m2.example.com:2380`, it is `https://m3.example.com:2380`. An IP address is made up.
   private func peerURL(of machine: String, like model: EndpointURL) -> String {
     let domain = machine.hasSubstring(".") ? "" : model.host.drop { $0 != "." }
-    let host = model.isNamed ? machine + domain : (address(of: machine) ?? machine)
+    let host = model.isNamed ? machine + domain : (madeUpAddress(of: machine) ?? machine)
     return "\(model.scheme ?? "https")://\(HostPort(host: host, port: model.port).text)"
   }
 }

@@ -15,13 +15,15 @@ extension TopologyWriter {
   /// written like that of an existing machine, its model.
   private func edits(for change: TopologyChange, in inventory: InventoryEditing) -> [TextEdit]? {
     switch change {
+    // The rules' fixes correct the flags that keep a component from starting.
     case .start: return []
     case .add(let machine, let target):
-      guard let model = names(of: machine.kind).last,
+      guard let model = modelCandidates(for: machine.kind).last,
         let domains = pairedWithModels(newDomains(of: machine, target: target), preferring: model)
       else { return nil }
       return inventory.add(
-        machine.name, like: model, roles: roles(of: model), address: address(of: machine.name),
+        machine.name, like: model, roles: roleEntries(of: model),
+        address: madeUpAddress(of: machine.name),
         domains: domains)
     case .addStackedMembers(let names):
       guard let model = cluster.etcd.members.last else { return nil }
@@ -30,9 +32,9 @@ extension TopologyWriter {
       guard let model = cluster.controlPlaneNodes.last else { return nil }
       return inventory.add(name, like: model.name, roles: [model.span])
     case .remove(let machine, _):
-      return inventory.remove(machine.name, roles: roles(of: machine.name))
+      return inventory.remove(machine.name, roles: roleEntries(of: machine.name))
     case .move(let machine, _, let target), .place(let machine, let target):
-      guard let role = roles(of: machine.name).first,
+      guard let role = roleEntries(of: machine.name).first,
         let domains = pairedWithModels(
           newDomains(of: machine, target: target), preferring: machine.name)
       else { return nil }
@@ -42,7 +44,7 @@ extension TopologyWriter {
   }
 
   /// Returns the entries that make a host a control-plane node, an etcd member or a load balancer.
-  private func roles(of host: String) -> [Span] {
+  private func roleEntries(of host: String) -> [Span] {
     let node = cluster.nodes.firstIndex { $0.name == host }
     let balancers = cluster.balancers.filter { $0.kind == .other && $0.name == host }
     return cluster.controlPlaneNodes.filter { $0.name == host }.map(\.span)
@@ -62,11 +64,14 @@ extension TopologyWriter {
     return pairs.count == new.count ? pairs : nil
   }
 
-  /// Returns the names of the existing machines of one kind, those with the most roles last.
-  private func names(of kind: TopologyChange.Kind) -> [String] {
+  /// Returns the hosts that a new machine of this kind can be modeled on. The best one is last: for
+  /// a control-plane node, the one with the most roles. The other kinds need a dedicated machine.
+  private func modelCandidates(for kind: TopologyChange.Kind) -> [String] {
     switch kind {
     case .controlPlaneNode:
-      cluster.controlPlaneNodes.map(\.name).sorted { roles(of: $0).count < roles(of: $1).count }
+      cluster.controlPlaneNodes.map(\.name).sorted {
+        roleEntries(of: $0).count < roleEntries(of: $1).count
+      }
     case .etcdMember:
       cluster.etcd.members.compactMap { member in member.node.map { cluster.nodes[$0] } }
         .filter { !$0.isControlPlane }.map(\.name)

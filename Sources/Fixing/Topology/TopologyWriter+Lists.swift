@@ -8,23 +8,25 @@ internal import Syntax
 extension TopologyWriter {
   /// Returns the URLs that an API server lists after the changes, or `nil` if one is unknown.
   func urls(of server: APIServer) -> [String]? {
-    let written = writtenList(of: server)
+    let model = modelList(for: server)
     // A list of DNS names gets the new members' names, unless an existing member needs a made-up address.
     let usesNames =
       membersWithoutAddress.isEmpty
-      && written.endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isNamed != false }
+      && model.endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isNamed != false }
 
+    // The closure supplies the host of each member whose URL the input does not give.
     return listWriter(for: server).urls { member in
       let machine = machineName(of: member)
-      return usesNames ? machine : address(of: machine)
+      return usesNames ? machine : madeUpAddress(of: machine)
     }
   }
 
   private func listWriter(for server: APIServer) -> EtcdServersWriter {
-    EtcdServersWriter(server.servers.endpoints, like: writtenList(of: server), in: option.cluster)
+    EtcdServersWriter(server.servers.endpoints, like: modelList(for: server), in: option.cluster)
   }
 
-  /// The machines of the existing members that a list gains, and whose URL the input does not give.
+  /// The machine names of the existing etcd members that must be added to an `--etcd-servers` list,
+  /// but whose URL the input does not give.
   var membersWithoutAddress: [String] {
     let existing = cluster.etcd.members.map(\.name)
     let servers = option.cluster.apiServers.filter(\.listsNewMember)
@@ -37,9 +39,11 @@ extension TopologyWriter {
   }
 
   /// Returns the endpoints whose style a new one follows: those that stay, or else the former ones.
-  private func writtenList(of server: APIServer) -> EtcdServers {
+  private func modelList(for server: APIServer) -> EtcdServers {
+    // An endpoint that the plan adds has no text yet.
     let kept = server.servers.endpoints.filter { !$0.text.value.isEmpty }
     let former = cluster.apiServers.first { $0.servers.span == server.servers.span }?.servers
+    // The former endpoints' member indices refer to the cluster before the changes, so drop them.
     let unmatched = (former?.endpoints ?? []).map { EtcdEndpoint(text: $0.text, member: nil) }
     return server.servers.with(kept.isEmpty ? unmatched : kept)
   }
@@ -106,6 +110,7 @@ extension TopologyWriter {
       let node = server.node.map { cluster.nodes[$0] }
       return node?.address?.value ?? server.name
     }
+    // Skip a host that would route back to a load balancer, such as the VIP.
     return hosts.filter { !cluster.isLoop($0, behind: balancer) }
   }
 
@@ -117,8 +122,8 @@ extension TopologyWriter {
       EndpointURL.parse($0.text.value)?.isNamed == false
     }
     let backends = hosts.map { host in
-      let madeUpAddress = usesAddresses ? address(of: host) : nil
-      return BalancerChange.NewBackend(name: host, host: madeUpAddress ?? host)
+      let address = usesAddresses ? madeUpAddress(of: host) : nil
+      return BalancerChange.NewBackend(name: host, host: address ?? host)
     }
     return [.addBackends(backends)]
   }

@@ -6,22 +6,23 @@ internal import Syntax
 /// Makes up the addresses of new machines, and marks every value that no input gives.
 extension TopologyWriter {
   /// The bytes of the cluster, without any other cluster in its file.
-  var ownBytes: ArraySlice<UInt8> {
+  var documentBytes: ArraySlice<UInt8> {
     document.isSpec ? file.bytes[document.anchor.range] : file.bytes[...]
   }
 
-  /// Returns the placeholder for the address of a new machine, or of a member that a list gains.
-  func address(of name: String) -> String? {
+  /// Returns a placeholder IP address for a new machine, or for one of `membersWithoutAddress`. It
+  /// is `nil` for any other machine.
+  func madeUpAddress(of name: String) -> String? {
     let needingAddress = membersWithoutAddress + addedMachines.map(\.name)
     guard let index = needingAddress.firstIndex(of: name) else { return nil }
 
     // The nth machine gets the nth placeholder that the document does not use yet.
-    return MadeUpValue.addresses(index + 1, besides: ownBytes).dropFirst(index).first
+    return MadeUpValue.addresses(index + 1, besides: documentBytes).dropFirst(index).first
   }
 
   /// The placeholders for the addresses of existing members.
   var madeUpMemberAddresses: [MadeUpValue] {
-    membersWithoutAddress.compactMap(address).map(MadeUpValue.init(address:))
+    membersWithoutAddress.compactMap(madeUpAddress).map(MadeUpValue.init(address:))
   }
 
   /// Returns the edits with their made-up values marked, and the change that names those values. The
@@ -39,6 +40,7 @@ extension TopologyWriter {
     let names = change.madeUp.filter { $0 != .vip }
     let prefixed = names.map { MadeUpValue(MadeUpValue.prefix + $0.text, replaceWith: $0.wanted) }
     change.madeUp = vips + prefixed
+    // The file gets `replace-this-m3`, so `m3` is no longer one of its new names.
     change.newNames.removeAll(where: names.map(\.text).contains)
     return (marking.prefixing(edits, names: names), change)
   }
@@ -53,6 +55,7 @@ extension TopologyWriter {
     change.followUps = followUps
     change.madeUp = (hosts + improvement.madeUpValues(of: option) + [.unknown]).filter(isWritten)
     change.newNames = addedMachines.map(\.name).filter { name in
+      // The name is wrapped only to search the edits for it.
       isWritten(MadeUpValue(name, replaceWith: ""))
     }
     return change
@@ -80,8 +83,9 @@ extension TopologyWriter {
 
   /// Returns the made-up address of a new machine, if the edits write it.
   private func writtenAddress(of name: String, in edits: [TextEdit]) -> MadeUpValue? {
-    guard let address = address(of: name) else { return nil }
+    guard let address = madeUpAddress(of: name) else { return nil }
 
+    // The instruction to replace the address names the machine only if the file does too.
     let isNameWritten = edits.contains(where: MadeUpValue(host: name).isWritten)
     let value =
       isNameWritten ? MadeUpValue(address: address, of: name) : MadeUpValue(address: address)
@@ -100,7 +104,8 @@ extension TopologyWriter {
     return edits.contains(where: value.isWritten) ? value : nil
   }
 
-  /// The offset of the first machine of each kind that gets its first failure domain.
+  /// For each kind of machine, the file offset of the first one that had no failure domain and is
+  /// now placed in one.
   private var firstPlacementOffsets: [MadeUpValue.Machines: Int] {
     var offsets: [MadeUpValue.Machines: Int] = [:]
     for case .place(let machine, _) in option.changes {

@@ -34,7 +34,7 @@ extension TopologyWriter {
 
   private var allMadeUpValues: [MadeUpValue] {
     let newAddresses = addedMachines.compactMap { machine in
-      address(of: machine.name).map { MadeUpValue(address: $0, of: machine.name) }
+      madeUpAddress(of: machine.name).map { MadeUpValue(address: $0, of: machine.name) }
     }
     return improvement.madeUpHosts(of: option) + madeUpMemberAddresses + newAddresses
       + improvement.madeUpValues(of: option)
@@ -63,8 +63,8 @@ extension TopologyWriter {
     return "- {\(fields.joined(separator: ", "))}"
   }
 
-  /// Returns the line that sets the endpoint, or `nil` if another file sets it, or if the inventory's
-  /// playbooks have their own variable for it.
+  /// Returns the line that sets the endpoint in a spec or for kubespray. It is `nil` if another
+  /// file sets the endpoint, and for other inventories, whose variable for it is unknown.
   private func endpointLine(_ endpoint: SharedEndpoint) -> String? {
     if cluster.managingTool == .kubespray {
       let port = endpoint.address.port ?? StandardPort.apiServer

@@ -7,12 +7,14 @@ internal import Syntax
 
 /// Writes out the parts of a spec whose short form, such as a count, cannot express the changes.
 extension TopologyWriter {
-  /// The edits for the difference between the converted specs before and after the changes.
+  /// The edits that result from generating a spec for the cluster before and after the changes, and
+  /// applying the difference to the document. It is `nil` for a description, which does not use the
+  /// spec's keys.
   var rewritingEdits: [TextEdit]? {
     if editor.isDescription(at: document.anchor) { return nil }
 
     let edits = editor.edits(
-      from: ownSpec(of: cluster), to: ownSpec(of: resultWithOriginalLists),
+      from: generatedSpec(of: cluster), to: generatedSpec(of: resultWithOriginalLists),
       adding: addedMachines.flatMap(additions).map(\.edit), at: document.anchor)
     return [edits, endpointEdits].allJoined
   }
@@ -30,8 +32,9 @@ extension TopologyWriter {
     return option.cluster.with(apiServers: servers)
   }
 
-  /// Returns a converted spec without the load balancer settings that other files state.
-  private func ownSpec(of version: Cluster) -> JSONValue {
+  /// Generates the spec of the original or the changed cluster, without the load balancer settings
+  /// that other files state.
+  private func generatedSpec(of version: Cluster) -> JSONValue {
     let spec = SpecBuilder(version).spec
     guard statesBalancers else { return spec.removing(key: "loadBalancers") }
 

@@ -6,9 +6,12 @@ internal import Syntax
 
 /// Turns one option of `improve` into edits to one of the documents that state the machines.
 struct TopologyWriter {
+  /// The cluster before the changes.
   let cluster: Cluster
   let improvement: Improvement
+  /// The changes to write. `option.cluster` is the cluster after them.
   let option: Improvement.Option
+  /// The spec, description or inventory to edit, which is in `file`.
   let document: MachineDocument
   let file: SourceFile
   let files: [SourceFile]
@@ -20,7 +23,11 @@ struct TopologyWriter {
     )
   }
 
-  /// Returns the ways to write the option, the smallest edit first. With `isWhole`, it must meet the goals.
+  /// Returns the ways to write the option, in order of preference. A spec is either edited in
+  /// place, or rewritten, which may replace a count by a list of machines.
+  ///
+  /// `isWhole` is false if the option is only part of a plan. The edited cluster then need not meet
+  /// the goals, but must not get worse.
   func candidates(isWhole: Bool) -> [TopologyEdit] {
     guard option.changes.allSatisfy(isAboutDocument) else { return [] }
 
@@ -30,7 +37,7 @@ struct TopologyWriter {
       return [edit]
     }
 
-    let inPlace = listEdits
+    let inPlace = inPlaceEdits
     let rewritten = rewritingEdits
     var candidates: [TopologyEdit] = []
     // An edit in place is preferred to a rewrite only if it gives exactly the planned cluster.
@@ -50,6 +57,7 @@ struct TopologyWriter {
     guard document.isSpec else { return true }
 
     if change == .shareEndpoint {
+      // A new VIP also changes the load balancers, so the document must state those too.
       let statesEndpoint = cluster.endpoint == nil || document.states(cluster.endpoint?.span)
       let needsNewVIP = option.cluster.sharedEndpoint?.isPlaceholder == true
       return statesEndpoint && (statesBalancers || !needsNewVIP)
@@ -62,6 +70,8 @@ struct TopologyWriter {
     }
   }
 
+  /// Whether the load balancers are defined in this document, rather than only in a file such as
+  /// haproxy.cfg.
   var statesBalancers: Bool {
     document.states(cluster.stated.balancersStatedAt)
       || cluster.balancers.allSatisfy { document.states($0.span) }
@@ -92,7 +102,8 @@ struct TopologyWriter {
     }
   }
 
-  /// The changes, with only the first for each machine. That one gives it all of its final failure domains.
+  /// The changes, with only the first for each machine. A machine that moves to another zone and
+  /// then to another rack needs one edit, because `newDomains` returns its final failure domains.
   var netChanges: [TopologyChange] {
     var seenMachines: Set<String> = []
     var changes: [TopologyChange] = []
@@ -116,6 +127,7 @@ struct TopologyWriter {
     -> [MachineEdit.Domain]
   {
     guard let target, let level = level(of: machine) else { return [] }
+    // `level` is a failure-domain type, such as "zone". An edit can write only one name per type.
     let old = domains(of: machine.name, in: cluster).map { [$0.level] + $0.names }
     let new = domains(of: machine.name, in: option.cluster).filter { $0.names.count == 1 }
 
@@ -144,11 +156,12 @@ struct TopologyWriter {
 
   /// The edits that keep the form in which the file lists its machines, or `nil` if a change cannot be
   /// written that way.
-  private var listEdits: [TextEdit]? {
+  private var inPlaceEdits: [TextEdit]? {
     var changes: [MachineEdit.List: [MachineEdit]] = [:]
     var settings: [[TextEdit]?] = [endpointEdits, backendEdits]
     for change in netChanges {
       switch change {
+      // `settings` already covers the first two, and the rules' fixes cover `.start`.
       case .completeBackends, .listMembers, .start: break
       case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .leaseLocally,
         .promote, .assumeDedicatedMachines, .addStackedMembers, .addControlPlane:
@@ -213,7 +226,7 @@ struct TopologyWriter {
   {
     let target = option.changes.first { $0.machine == machine }?.target
     let domains = newDomains(of: machine, target: target)
-    let address = address(of: machine.name)
+    let address = madeUpAddress(of: machine.name)
     var edits = [(machine.list, MachineEdit(.add, machine.name, to: domains, address: address))]
     if machine.list == .nodes, let member = member(on: machine.name, in: option.cluster) {
       edits.append(
