@@ -55,6 +55,8 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
         return nil
       }
 
+      // The member is faulty if it serves none of its peer URLs, and the first has the wrong
+      // scheme.
       let urls = view.urls(of: "initial-advertise-peer-urls", invocation)
       let answers = urls.map { listeners.answer(to: $0.value) }
       guard !answers.contains(.served), case .scheme(let served) = answers.first else { return nil }
@@ -68,7 +70,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     violation.related = faulty.dropFirst().map { .init("also here", at: $0.url.span) }
     violation.help = "use \(advertised):// in --listen-peer-urls"
 
-    // If the cluster's live state is known, it takes precedence over what the flags suggest.
+    // `outages` is set if the input has live state, which takes precedence over the flags.
     if faulty.count == members.count, members.count > 1, view.cluster.stated.outages == nil {
       violation.failingInvocations = faulty.map(\.invocation)
     } else {
@@ -128,6 +130,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     _ url: Located<EndpointURL>, _ answer: EtcdListeners.Answer, isInUse: Bool, _ view: ClusterView
   ) -> Violation {
     let text = view.file(url.span.file)?.text(url.span) ?? ""
+    // Unless the scheme is the fault, nothing listens at the address.
     guard case .scheme(let scheme) = answer, let advertised = url.value.scheme else {
       var violation = Violation(
         "etcd advertises client URL \(text) but does not listen on it", at: url.span)

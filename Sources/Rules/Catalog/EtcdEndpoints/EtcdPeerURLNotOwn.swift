@@ -33,6 +33,8 @@ struct EtcdPeerURLNotOwn: Rule {
     ])
   }
 
+  /// Reports members whose peer URL does not identify their machine: a loopback address, or a
+  /// shared one such as the VIP.
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     return cluster.etcdClusters.flatMap { etcd in
@@ -69,8 +71,9 @@ struct EtcdPeerURLNotOwn: Rule {
         && IPAddress.parse(HostName.addressKey(url.value))?.isUnspecified != true
     }
 
-    // An etcd that is entirely on loopback is a local test setup. The exception is the only member of
-    // a running cluster, which has an ID.
+    // An etcd that is entirely on loopback is a local test setup, so require a routable URL:
+    // another member's peer URL, or the only member's client URL. The only member of a running
+    // cluster, which has an ID, is reported regardless.
     let isOnlyMember = etcd.members.count == 1
     let otherURLs = isOnlyMember ? member.clientURLs : etcd.members.flatMap(\.peerURLs)
     let isRunningAlone = isOnlyMember && member.id != nil

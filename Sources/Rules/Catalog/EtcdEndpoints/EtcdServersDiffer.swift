@@ -32,6 +32,7 @@ struct EtcdServersDiffer: Rule {
       ] + etcd)
   }
 
+  /// Reports the first API server whose --etcd-servers has other members than the first list.
   func violations(in view: ClusterView) -> [Violation] {
     guard view.serversWithStatedLists.count > 1 else { return [] }
 
@@ -55,6 +56,7 @@ struct EtcdServersDiffer: Rule {
     violation.help =
       "list every voting member in \(view.cluster.etcdEndpointsSetting) on every API server"
 
+    // Rules share a subject for each list, so that one fault is reported only once.
     let serverMissingMembers = actual.isSuperset(of: expected) ? first : other
     violation.subject = EtcdServersUnknownEndpoint.subject(of: serverMissingMembers)
     return [violation]

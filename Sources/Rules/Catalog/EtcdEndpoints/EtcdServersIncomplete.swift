@@ -126,13 +126,15 @@ struct EtcdServersIncomplete: Rule {
     return (remoteLists + localLists).uniqued(by: \.span)
   }
 
-  /// Returns a violation for each list that is too short, although its endpoints cannot be matched
-  /// to members. A single such endpoint may be a load balancer in front of all of them.
+  /// Reports lists that are too short, even though their endpoints cannot be matched to members:
+  /// for example, two DNS names for three members known only by IP address. A single unmatched
+  /// endpoint is not reported, because it may be a load balancer.
   private func unmatchedListViolations(_ view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     guard cluster.etcd.basis == .stated else { return [] }
 
     let voters = cluster.etcd.voters.count(where: \.canVote)
+    // `commonAPIServer` has the shared flags if no API server is known individually.
     let servers = if let common = cluster.commonAPIServer { [common] } else { cluster.apiServers }
     let unmatchedServers = servers.filter(\.servers.hasUnresolvedHost).uniqued(by: \.servers.span)
 

@@ -37,6 +37,7 @@ struct EtcdServersLocalhostNoMember: Rule {
     }
     guard var merged = violations.first else { return nil }
 
+    // The listen URLs prove the fault, even if the member list is only inferred.
     merged.basis = .stated
     merged.related += violations.dropFirst().map { .init("also here", at: $0.span) }
     merged.failingInvocations = violations.flatMap(\.failingInvocations)

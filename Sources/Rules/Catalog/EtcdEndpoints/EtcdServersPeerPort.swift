@@ -86,23 +86,23 @@ struct EtcdServersPeerPort: Rule {
     _ endpoint: EtcdEndpoint, _ url: EndpointURL, _ server: APIServer, _ view: ClusterView
   ) -> Violation {
     let port = clientPort(url.host, view.cluster)
-    let isOtherPort =
+    let isMistypedPort =
       url.port != StandardPort.etcdPeer
       && view.cluster.etcd.members.contains { $0.listensOnOtherPort(than: url) }
     var violation = Violation(
       "port \(url.port) "
-        + (isOtherPort
+        + (isMistypedPort
           ? "is not the client port of this etcd member"
           : "is etcd's peer port, not its client port"),
       of: view.title(of: server), at: endpoint.text.span)
-    violation.label = isOtherPort ? "wrong port" : "peer port"
+    violation.label = isMistypedPort ? "wrong port" : "peer port"
 
     // If all other members use the endpoint's port, this member's own port is the likelier typo.
     let others = view.cluster.etcd.members.filter { !$0.listensOnOtherPort(than: url) }
     let othersUseListedPort = others.allSatisfy { member in
       member.clientURLs.contains { EndpointURL.parse($0.value)?.port == url.port }
     }
-    if isOtherPort, others.count > 1, othersUseListedPort {
+    if isMistypedPort, others.count > 1, othersUseListedPort {
       violation.help =
         "check whether the member's port \(port) is a typo; the other members use \(url.port)"
       return violation

@@ -35,7 +35,7 @@ struct EtcdServersSchemeMismatch: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.serversWithStatedLists.compactMap { server in
-      hasTLSFiles(server, view.cluster)
+      hasKubeadmTLSFiles(server, view.cluster)
         ? kubeadmViolation(server, view)
         : violation(mismatchedEndpoints(server, view), server, view)
     }.uniqued(by: \.span)
@@ -65,7 +65,7 @@ struct EtcdServersSchemeMismatch: Rule {
     }
 
     let confirmed = endpoints.compactMap { endpoint, url -> Mismatch? in
-      guard let expected = scheme(of: endpoint, url, view) else { return nil }
+      guard let expected = correctScheme(of: endpoint, url, view) else { return nil }
       return (endpoint, expected)
     }
     if !confirmed.isEmpty { return confirmed }
@@ -80,7 +80,9 @@ struct EtcdServersSchemeMismatch: Rule {
   }
 
   /// Returns whether a kubeadm config sets TLS files for its external etcd endpoints.
-  private func hasTLSFiles(_ server: APIServer, _ cluster: Cluster) -> Bool {
+  private func hasKubeadmTLSFiles(_ server: APIServer, _ cluster: Cluster) -> Bool {
+    // The endpoints and files must come from the fields of `etcd.external`, such as `caFile`, and
+    // not from `extraArgs`. Those fields are read as the flags that kubeadm generates.
     guard server.servers.source == .list else { return false }
     return ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].contains { name in
       guard let (flag, set) = server.invocation.flag(name), flag.text != "" else { return false }
@@ -93,7 +95,7 @@ struct EtcdServersSchemeMismatch: Rule {
   /// Returns the scheme that the member serves, if the endpoint uses a different one. Its listen
   /// URLs take precedence over its advertised URLs; a wrong advertised scheme is reported by
   /// another rule.
-  private func scheme(
+  private func correctScheme(
     of endpoint: EtcdEndpoint, _ url: EndpointURL, _ view: ClusterView
   ) -> String? {
     guard let member = endpoint.member.map({ view.cluster.etcd.members[$0] }) else { return nil }
@@ -138,6 +140,7 @@ struct EtcdServersSchemeMismatch: Rule {
         ?? "\(text) uses http but other etcd endpoints use https, and only one scheme can work",
       of: view.title(of: server), at: endpoint.text.span)
 
+    // Show the member's client URL as evidence, if it has the correct scheme.
     if let member = endpoint.member, expected != nil,
       let url = view.cluster.etcd.members[member].clientURLs.first,
       EndpointURL.parse(url.value)?.scheme == expected

@@ -48,7 +48,8 @@ struct EtcdServersUnknownEndpoint: Rule {
     return "etcd endpoints \(server.servers.span?.start ?? 0) of \(server.name)"
   }
 
-  /// Returns the endpoints that match no member, provided that the members' addresses or host names are known.
+  /// Returns the endpoints that match no member. That takes either the members' addresses, or a
+  /// stray name: a host name that matches none of the known machines.
   static func endpoints(of server: APIServer, _ view: ClusterView) -> [EtcdEndpoint] {
     guard case .stated = view.cluster.etcd.membership else { return [] }
     return server.servers.endpoints.filter {

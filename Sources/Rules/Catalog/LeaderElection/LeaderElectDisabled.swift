@@ -37,6 +37,8 @@ struct LeaderElectDisabled: Rule {
       && (cluster.etcd.voters.count > 1 || cluster.stated.requirements?.survive.isEmpty == false)
   }
 
+  /// Reports each replica of one component that has `--leader-elect=false`. That is harmless for a
+  /// single replica, unless the cluster is meant to be highly available.
   private func violations(of electors: [ControllerInstance], in view: ClusterView) -> [Violation] {
     guard electors.count >= 2 || needsStandby(view.cluster) else { return [] }
 

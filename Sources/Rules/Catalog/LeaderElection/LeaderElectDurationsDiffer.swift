@@ -37,6 +37,8 @@ struct LeaderElectDurationsDiffer: Rule {
 
   private static let flag = LeaderElection.Timing.lease.flag
 
+  /// Reports replicas of one component whose lease durations differ, such as 15s on m1 and 60s on
+  /// m2.
   private func violation(of electors: [ControllerInstance], _ view: ClusterView) -> Violation? {
     // Replicas that take their flags from the same flag sets cannot differ.
     guard electors.contains(where: { $0.invocation.layers != electors[0].invocation.layers }) else {

@@ -32,6 +32,7 @@ struct LeaderElectFractionalLease: Rule {
     view.electingComponentsWithFlags.compactMap(violation)
   }
 
+  /// Reports a lease duration such as 15.5s. The lock stores whole seconds, and drops the fraction.
   private func violation(of elector: ElectingComponent) -> Violation? {
     guard case .stated(let lease, let span) = elector.election.lease,
       lease > 0, lease % LeaseTimings.second != 0

@@ -43,6 +43,8 @@ struct LeaderElectLockType: Rule {
     view.cluster.invocations.compactMap { $0.component.electsLeader ? violation($0, view) : nil }
   }
 
+  /// Reports a lock type other than `leases`, such as `endpoints`, unless leader election is
+  /// disabled.
   private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
     guard let (flag, set) = invocation.flag(ElectionLock.kindFlag), let text = flag.text,
       text != "leases", view.election(of: invocation).elect.value != false
@@ -68,6 +70,7 @@ struct LeaderElectLockType: Rule {
     // Switching directly from `endpoints` or `configmaps` (removed in 1.24) to `leases` would let an
     // old and a new replica both lead.
     let needsTwoSteps = !isRefused && removedIn == 24
+    // The intermediate type was removed in 1.27, so the fix uses it only if the version is known.
     let nextType = needsTwoSteps && version != nil ? "\(text)leases" : "leases"
     violation.help =
       needsTwoSteps

@@ -39,6 +39,8 @@ struct LeaderElectOverlapPossible: Rule {
     view.electingComponentsWithFlags.compactMap(violation)
   }
 
+  /// Reports timings that let a standby take over before the old leader stops. The leader can stay
+  /// active for the renew deadline plus one retry period, so 14s plus 2s exceeds a 15s lease by 1s.
   private func violation(of elector: ElectingComponent) -> Violation? {
     guard let timings = elector.election.timings,
       min(timings.lease, timings.renewDeadline, timings.retryPeriod) > 0,

@@ -46,7 +46,8 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
       LeaseTimings.isTooShort(renewDeadline: renewDeadline, forRetryPeriod: retryPeriod)
     else { return nil }
 
-    // kube-apiserver's own validation allows no jitter, and client-go runs only behind a feature gate.
+    // kube-apiserver requires only that the deadline exceeds the retry period. client-go's stricter
+    // limit, 1.2 times that period, applies to it only behind a feature gate.
     let isAPIServer = elector.invocation.component == .apiServer
     if isAPIServer, renewDeadline > retryPeriod { return nil }
 

@@ -36,6 +36,8 @@ struct EmbeddedEtcdSetting: Rule {
 
   private static let noteGrade = Grade(lab: .note, standard: .note, prod: .note)
 
+  /// Reports each risky server setting once, at the first server that has it. The config reader has
+  /// already recorded these settings as marks.
   func violations(in view: ClusterView) -> [Violation] {
     let settings = view.marks.compactMap { mark -> (setting: ServerSetting, span: Span)? in
       if case .serverSetting(let setting) = mark.kind { (setting, mark.span) } else { nil }
@@ -61,6 +63,7 @@ struct EmbeddedEtcdSetting: Rule {
           "a server with disable-agent has no Node object, so its etcd member is not managed",
           at: span)
         violation.help = "remove disable-agent, and use node-taint to keep workloads off the server"
+      // This matters only if another server disables it, which the next case reports.
       case .serviceLB(isOn: true):
         return nil
       case .serviceLB(isOn: false):

@@ -118,6 +118,8 @@ struct EtcdDuplicatePeerURL: Rule {
     var violations: [Violation] = []
     var reportedMembers: [Invocation] = []
     for (_, group) in listenersByEndpoint {
+      // The likeliest owner keeps the address, and any other machine is at fault. Each member is
+      // reported at most once.
       let owner = group.max { $0.ownershipScore < $1.ownershipScore } ?? group[0]
       for listener in group {
         let conflict =

@@ -152,7 +152,8 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  /// Reports a name with the URLs of two machines, when another name has only one machine.
+  /// Reports a name that the list gives to two hosts, as in `e1=A,e1=B,e3=C`. If every name has
+  /// several hosts, the members may simply have several addresses.
   private func copiedNameViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
@@ -205,6 +206,7 @@ struct EtcdInitialClusterMismatch: Rule {
     let isOwnerNameInUse = view.cluster.invocations(of: .etcd).contains { other in
       other !== configured.invocation && other.flag("name")?.flag.text == urlOwner
     }
+    // If no other member runs under that entry's name, the name is wrong. Otherwise the URLs are.
     guard isOwnerNameInUse else {
       var wrongName = wrongNameViolation(
         configured, nameFlag, from: entry.name.value, to: urlOwner, view)

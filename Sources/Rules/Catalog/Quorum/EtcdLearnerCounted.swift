@@ -78,7 +78,8 @@ struct EtcdLearnerCounted: Rule {
   /// Returns the help for an installer that promotes learners itself, or `nil` for any other (Talos
   /// system/services/etcd.go, promoteMember; k3s pkg/etcd/etcd.go, manageLearners).
   private func promotionHelp(for learner: Member, in cluster: Cluster) -> String? {
-    // k3s and RKE2 share a config format.
+    // Use the installer that the input names, or else infer it from the config format. k3s and RKE2
+    // share a format, so the help then covers both.
     let toolsByFormat: [FormatName: [ManagingTool]] = [
       .talos: [.talos], .k3s: [.k3s, .rke2], .openShift: [.openShift],
     ]
@@ -98,6 +99,8 @@ struct EtcdLearnerCounted: Rule {
       + "\(installer) promotes a learner automatically once it has caught up"
   }
 
+  /// Reports more learners than the highest --max-learners of any member allows. The default limit
+  /// applies if the input has no etcd flags. A single learner is never reported.
   private func tooManyLearnersViolation(_ etcd: EtcdCluster, _ view: ClusterView) -> Violation? {
     let learners = etcd.members.filter(\.isLearner)
     let memberLimits = view.cluster.invocations(of: .etcd).map {

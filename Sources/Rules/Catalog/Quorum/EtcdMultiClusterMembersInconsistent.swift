@@ -39,6 +39,8 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
           "    - {name: events, resources: [/events], topology: external, count: 3}")),
     ])
 
+  /// Compares the main etcd cluster with each one in --etcd-servers-overrides, such as that for
+  /// events.
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     let main = cluster.etcd

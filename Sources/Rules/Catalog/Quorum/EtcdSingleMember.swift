@@ -68,6 +68,7 @@ struct EtcdSingleMember: Rule {
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if serverCount == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     violation.help = view.cluster.helpToGrow(etcd: "run 3 etcd members to tolerate 1 failure")
+    // Topology advice would replace the help, which is specific to MicroK8s if it uses dqlite.
     violation.concernsTopology = !view.cluster.usesDqlite
 
     if serverCount > 1 {

@@ -67,6 +67,8 @@ struct EtcdStaleMember: Rule {
     }
   }
 
+  /// Reports a member that never started or whose machine is gone. `staleVoters` counts all such
+  /// voting members, which raise the quorum without helping to reach it.
   private func violation(_ member: Member, staleVoters: Int, in etcd: EtcdCluster) -> Violation {
     let role = member.isLearner ? "learner" : "member"
     let title = member.isNameStated ? "etcd \(role) \(member.name)" : "an etcd \(role)"

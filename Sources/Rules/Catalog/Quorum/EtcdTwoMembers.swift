@@ -46,10 +46,13 @@ struct EtcdTwoMembers: Rule {
           + (view.outageScope(of: etcd) ?? ""),
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
+      // With `.seen`, the input shows two members, but there may be more.
       violation.help = view.cluster.helpToGrow(
         etcd: etcd.basis == .seen
           ? "check with `etcdctl member list` whether there are more members; if not, add a third"
           : "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA")
+      // Let topology advice replace the help, unless the count is uncertain or the help is for
+      // dqlite.
       violation.concernsTopology = etcd.basis != .seen && !view.cluster.usesDqlite
       return [violation]
     }

@@ -62,6 +62,8 @@ struct ServersJoinNobody: Rule {
       }
   }
 
+  /// Reports machines that are meant to form one cluster but do not: etcd members without peers,
+  /// servers that each have a SQLite database, and servers or agents with wrong join settings.
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     let members = cluster.invocations(of: .etcd)
@@ -78,9 +80,11 @@ struct ServersJoinNobody: Rule {
 
     let servers = cluster.stated.separate
     var violations = repeatedBootstrapViolations(servers, cluster)
-    violations += mismatches(servers)
+    violations += settingMismatchViolations(servers)
     violations += agentsOnAPIPort(cluster)
-    violations += servers.compactMap { unjoinedMember($0, cluster) ?? violation($0) }
+    violations += servers.compactMap {
+      missingJoinAddressViolation($0, cluster) ?? joinFailureViolation($0)
+    }
     return violations
   }
 
@@ -113,9 +117,12 @@ struct ServersJoinNobody: Rule {
     return [violation]
   }
 
-  /// Returns a violation for a server of an existing cluster that would start a new one on an empty
-  /// disk. `cluster-init` would not change that.
-  private func unjoinedMember(_ server: SeparateServer, _ cluster: Cluster) -> Violation? {
+  /// Reports a k3s server that has neither `server` nor `cluster-init`, although its cluster
+  /// already exists. On an empty disk it would start a new cluster even with `cluster-init`, so the
+  /// help recommends `server`.
+  private func missingJoinAddressViolation(_ server: SeparateServer, _ cluster: Cluster)
+    -> Violation?
+  {
     guard case .lacks = server.start, cluster.formats.contains(.k3s) else { return nil }
 
     // A member ID or a node dump shows that the cluster already exists.
@@ -145,7 +152,7 @@ struct ServersJoinNobody: Rule {
 
   /// Returns one violation for each group of servers that differ from the first server in the same
   /// way.
-  private func mismatches(_ servers: [SeparateServer]) -> [Violation] {
+  private func settingMismatchViolations(_ servers: [SeparateServer]) -> [Violation] {
     let differences = servers.compactMap { server -> Difference? in
       guard case .differs(let text) = server.start else { return nil }
       return Difference(machine: server.machine, text: text, span: server.place)
@@ -192,7 +199,7 @@ struct ServersJoinNobody: Rule {
   }
 
   /// Returns a violation for a server that cannot be joined, or that has a wrong join address.
-  private func violation(_ server: SeparateServer) -> Violation? {
+  private func joinFailureViolation(_ server: SeparateServer) -> Violation? {
     var violation: Violation
     switch server.start {
     case .startsNewCluster, .joins, .differs: return nil
