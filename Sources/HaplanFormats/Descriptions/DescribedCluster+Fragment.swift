@@ -75,7 +75,7 @@ extension DescribedCluster {
     let describedNodeCount = lists[.nodes]?.machines.count ?? 0
     let specHasAllMachines =
       spec.statesNodes && spec.statesEtcd && specReader.facts.problems.isEmpty
-      && !description.describes([.nodes, .members], beyond: spec.text)
+      && !description.describes([.nodes, .members], beyond: spec.ranges)
       && specReader.part.nodes.count == describedNodeCount
     if !specHasAllMachines {
       addNodes(to: &reader.part)
@@ -137,7 +137,7 @@ extension DescribedCluster {
   /// Adds the assumptions that were made in reading the description, each once, for the summary to show.
   private func addGuesses(to part: inout ClusterFragment) {
     guard !guesses.isEmpty else { return }
-    let specRanges = description.spec.text
+    let specRanges = description.spec.ranges
     let applicable = guesses.filter { stillApplies($0, to: part, specRanges: specRanges) }
 
     // An even spread has the same message for named and for counted machines. If there are both, keep
@@ -166,7 +166,7 @@ extension DescribedCluster {
   private func addPlaceholderMarks(to part: inout ClusterFragment) {
     guard !description.marks.isEmpty else { return }
     let handledText =
-      description.isPlainSpec ? description.spec.text : TextRanges(part.stated.marks.map(\.span))
+      description.isPlainSpec ? description.spec.ranges : TextRanges(part.stated.marks.map(\.span))
     part.stated.marks += description.marks.filter { !handledText.covers($0.span) }
   }
 

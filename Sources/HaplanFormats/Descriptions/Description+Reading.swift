@@ -63,7 +63,7 @@ extension Description {
     // An invalid free-form value counts too, because its problem is not reported for a plain spec.
     settingSpans += problems.compactMap(\.span)
 
-    let specRanges = spec.text
+    let specRanges = spec.ranges
     guard settingSpans.allSatisfy(specRanges.covers) else { return true }
     return describes(MachineEdit.List.allCases, beyond: specRanges)
   }

@@ -28,7 +28,7 @@ package enum HaplanFormat: Format {
     // description can have.
     let specKeys = ["apiVersion", "kind", "metadata"] + spec.keys.map(\.name)
     func isDescriptionOnly(_ key: String) -> Bool {
-      guard !specKeys.contains(key), KeyTerms.recognizes(key) else { return false }
+      guard !specKeys.contains(key), KeyTerms.isKnown(key) else { return false }
       let isTypoOfSpec = Spelling.nearest(to: key, among: ["spec"]) != nil
       return !isTypoOfSpec
     }

@@ -98,7 +98,7 @@ struct SpecKeys {
   }
 
   /// The ranges of the file that the valid keys and their values occupy.
-  var text: TextRanges { TextRanges(sections?.scalarSpans ?? []) }
+  var ranges: TextRanges { TextRanges(sections?.scalarSpans ?? []) }
 
   /// Fills in the sections that this cluster lacks from `outer`, such as the defaults that all clusters of
   /// a file share. A section that both have is not inherited, except that `requirements` merge key by key.

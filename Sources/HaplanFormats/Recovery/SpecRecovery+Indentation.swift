@@ -99,7 +99,7 @@ extension SpecRecovery {
     }
 
     // Try the other sections too, but not for a key that descriptions use, which may be intended.
-    guard followsSpec, !KeyTerms.recognizes(key) else { return [] }
+    guard followsSpec, !KeyTerms.isKnown(key) else { return [] }
     return sections(accepting: entry, among: entries, in: shape, path: path)
   }
 

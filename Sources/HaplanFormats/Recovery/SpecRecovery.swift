@@ -96,7 +96,7 @@ struct SpecRecovery {
 
   /// Returns whether a description may use a key, so that it is not a mistake in itself.
   static func isInVocabulary(_ key: String) -> Bool {
-    KeyTerms.recognizes(key) || ["survive", "survives"].contains(key)
+    KeyTerms.isKnown(key) || ["survive", "survives"].contains(key)
   }
 
   // MARK: Spelling
@@ -131,7 +131,7 @@ struct SpecRecovery {
       // valid or by having keys that descriptions use. Otherwise the spelling is at most suggested.
       let isSectionWithKnownKeys =
         followsSpec && key.shape.objectShape != nil
-        && entry.value.entries.contains { KeyTerms.recognizes($0.key.text) }
+        && entry.value.entries.contains { KeyTerms.isKnown($0.key.text) }
       let valueSuitsKey = part.value != nil || isSectionWithKnownKeys
       if !isTaken, valueSuitsKey {
         entries[index].key = entry.key.withPlainText(key.name)
@@ -247,9 +247,4 @@ struct SpecRecovery {
     let isDescriptiveWord = KeyTerms(text).map { $0.level == nil } ?? false
     return !isNumber && scalar.boolean == nil && !isDescriptiveWord
   }
-}
-
-extension KeyTerms {
-  /// Returns whether a key consists only of words that descriptions use, as `etcd_members` does.
-  static func recognizes(_ key: String) -> Bool { KeyTerms(key) != nil }
 }

@@ -23,7 +23,7 @@ struct ValidPart {
 
   /// Whether nothing was left out that could say something about the cluster.
   var isComplete: Bool {
-    value != nil && rejected.isEmpty && !unknown.contains { KeyTerms.recognizes($0.key.text) }
+    value != nil && rejected.isEmpty && !unknown.contains { KeyTerms.isKnown($0.key.text) }
   }
 
   /// Returns the valid part of a node, or `nil` if there is none. `key` is the key that the node is under.
