@@ -9,7 +9,8 @@ internal import Rules
 struct AcceptedFindings {
   /// The selected rules and categories; empty for all.
   private let selected: Set<String>
-  private var outagesByCluster: [String?: [RequirementOutage]] = [:]
+  /// The outages behind the selected requirements, by cluster.
+  private var acceptedOutages: [String?: [RequirementOutage]] = [:]
 
   /// Collects the outage behind each selected finding on a requirement, such as the loss of zone a.
   init(selecting selected: Set<String>, in state: FixState) {
@@ -20,25 +21,27 @@ struct AcceptedFindings {
     for cluster in state.reading.models {
       guard let selectedFindings = findings[cluster.name] else { continue }
       let assessment = Assessment(cluster)
-      outagesByCluster[cluster.name] = selectedFindings.compactMap {
+      acceptedOutages[cluster.name] = selectedFindings.compactMap {
         RequirementOutage(of: $0, in: assessment)
       }
     }
   }
 
-  /// Returns whether a finding should get a suppression comment. One that is itself about a
-  /// suppression never does.
+  /// Returns whether a finding should get a suppression comment.
   func contains(_ finding: Finding) -> Bool {
+    // A stale comment or a cluster that is already down needs a fix, and is not a risk to accept.
     if finding.category == .suppression || isAboutStoppedCluster(finding) { return false }
     if selected.isEmpty || isSelected(finding) { return true }
-    return outagesByCluster[finding.cluster, default: []].contains { $0.isReported(by: finding) }
+
+    // Accepting the unmet requirement "1 zone" also accepts the other findings about losing that zone.
+    return acceptedOutages[finding.cluster, default: []].contains { $0.isReported(by: finding) }
   }
 
   /// Returns whether a selected requirement is unmet because the cluster is down. Its comment could name no
   /// failure domain, and would later hide the loss of every one.
   func isAboutStoppedCluster(_ finding: Finding) -> Bool {
     finding.rule == Catalog.unmetRequirement.name
-      && outagesByCluster[finding.cluster, default: []].contains(where: \.isAlreadyDown)
+      && acceptedOutages[finding.cluster, default: []].contains(where: \.isAlreadyDown)
   }
 
   private func isSelected(_ finding: Finding) -> Bool {

@@ -134,7 +134,8 @@ package struct FixAdvice {
   /// Returns whether another input lists the same machines. Editing only one would make them disagree.
   private func hasCopy(_ path: String) -> Bool { reading.isRepeated(path) }
 
-  /// Returns up to `maxFixes` faulty clusters whose file `improve` may write.
+  /// Returns the faulty clusters for which `improve` is worth trying: it may write their file, and its search
+  /// can succeed. Only the first `maxFixes` are considered, because each trial is slow.
   private func editableClusters(of report: CheckReport, among faulty: Set<String>)
     -> [ClusterReport]
   {
@@ -147,7 +148,7 @@ package struct FixAdvice {
     let fixable = Set(report.findings.filter(\.hasApplicableFix).map(\.cluster))
     return clusters.prefix(CheckReport.maxFixes).filter { cluster in
       let path = path(cluster.cluster.editedFile)
-      // `improve` would repeat a search that has failed, unless `--survive` or a fix changes its outcome.
+      // The search has failed once. With no other goal and no fix to apply first, it would fail again.
       let isHopeless =
         cluster.isSearchExhausted && options.survive.isEmpty && !fixable.contains(cluster.name)
       if isHopeless { return false }

@@ -109,8 +109,8 @@ extension DescribedCluster {
 
   /// Checks a stated etcd topology against the machines, or infers one from them.
   mutating func settleTopology(witnesses: [MachineRow]) {
-    // `etcd_nodes: 0` counts the dedicated machines, so etcd runs on the control-plane nodes. With
-    // `uncounted` machines, the list may instead be empty because its members are retired.
+    // `etcd_nodes: 0` says that etcd has no machines of its own, so it runs on the control-plane nodes.
+    // That does not follow if the list may be empty only because retired machines are not counted.
     if let list = lists[.members], list.machines.isEmpty, uncounted.isEmpty,
       topology?.value != .external
     {

@@ -112,7 +112,9 @@ extension DescribedCluster {
     part.stated.additionalDomains = namedDomains
   }
 
-  /// Returns the mark for a value that the spec's reader rejects, and that no other reader has seen.
+  /// Turns an invalid value of a spec key into a mark, which a rule reports as a key that was not read.
+  ///
+  /// That is needed only for `hiddenKeys`, which the description reader skips. It reports other keys itself.
   private func unreadMark(for problem: InputProblem) -> TextMark? {
     guard let span = problem.span else { return nil }
     let enclosingKeys = description.root.path(to: span).compactMap(\.key)

@@ -191,16 +191,20 @@ extension NextStep.Setting {
   fileprivate var balancerValue: String? {
     // One kube-vip entry is the way to state a VIP that any control-plane node can hold.
     if let holder { return "[{name: api, kind: kube-vip, vip: \(holder.address)}]" }
-    guard case .balancers(let kind, let count, let level, let domains, let vip, let isSeen) = self
+    guard
+      case .balancers(let kind, let count, let level, let domains, let vip, let isAllFromInput) =
+        self
     else { return nil }
 
     var commonKeys: [FlowKey] = []
     if let kind, kind != .other { commonKeys.append(FlowKey("kind", kind.rawValue)) }
     let isManaged = kind?.isSelfHosted == false
     // `exampleHost` is a made-up address for a VIP that the input does not show.
-    if let vip, isSeen || vip != SharedEndpoint.exampleHost {
+    let isVIPFromInput = isAllFromInput || vip != SharedEndpoint.exampleHost
+    if let vip, isVIPFromInput {
       commonKeys.append(FlowKey("vip", YAMLText.scalar(vip)))
-    } else if !isSeen, !isManaged {
+    } else if !isAllFromInput, !isManaged {
+      // Self-hosted load balancers need a VIP, so the user has to fill one in.
       commonKeys.append(FlowKey("vip", "IP"))
     }
 
@@ -209,14 +213,14 @@ extension NextStep.Setting {
       return FlowKey.sequence([FlowKey.mapping([FlowKey("name", "api")] + commonKeys)])
     }
     guard let domains else {
-      return FlowKey.mapping([FlowKey("count", isSeen ? "\(count)" : "N")] + commonKeys)
+      return FlowKey.mapping([FlowKey("count", isAllFromInput ? "\(count)" : "N")] + commonKeys)
     }
 
-    let names = isSeen ? domains.map { YAMLText.scalar($0) } : [level.uppercased()]
+    let names = isAllFromInput ? domains.map { YAMLText.scalar($0) } : [level.uppercased()]
     // Only zones have a short form: `zones: {a: 2, b: 1}`.
     if level == "zone" {
       let counts = names.uniqued.map { name in
-        FlowKey(name, isSeen ? "\(names.count { $0 == name })" : "N")
+        FlowKey(name, isAllFromInput ? "\(names.count { $0 == name })" : "N")
       }
       return FlowKey.mapping([FlowKey("zones", FlowKey.mapping(counts))] + commonKeys)
     }
