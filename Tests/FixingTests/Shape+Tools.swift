@@ -165,8 +165,11 @@ extension Shape {
     let keys: [Component: String] = [
       .apiServer: "apiserver", .controllerManager: "controller", .scheduler: "scheduler",
     ]
+    // From 1.31 to 1.35, kubespray's own timings may win over the controller manager's extra arguments.
+    let version = component == .controllerManager ? "1.30.4" : "1.33.2"
     return keys[component].map {
-      Frame(["cluster_name: prod", "kube_kubeadm_\($0)_extra_args:"], 2, ["kube_version: 1.33.2"])
+      Frame(
+        ["cluster_name: prod", "kube_kubeadm_\($0)_extra_args:"], 2, ["kube_version: \(version)"])
     }
   }
 

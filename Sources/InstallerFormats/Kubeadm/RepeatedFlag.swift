@@ -17,7 +17,7 @@ package struct RepeatedFlag {
   ) {
     let release = version.flatMap { KubernetesVersion.parse($0.value) }
     let maySort = release.map { (31...35).contains($0.minor) } ?? true
-    guard maySort, let value = last.text, Self.isSingleValue(value),
+    guard maySort, let value = last.text, Self.haveOneScalarType([value, earlier.value]),
       ByteSearch.isOrdered(value, earlier.value)
     else { return nil }
 
@@ -31,10 +31,14 @@ package struct RepeatedFlag {
       valueSpan: last.valueSpan, entrySpan: last.entrySpan)
   }
 
-  /// A flag that takes a duration, a number or a Boolean has one value. Others may collect all of theirs.
-  private static func isSingleValue(_ text: String) -> Bool {
-    (try? GoDuration.parse(text).get()) != nil || GoInt.parse(text) != nil
-      || GoBool.parse(text) != nil
+  /// Returns whether the values are all durations, all numbers or all Booleans.
+  ///
+  /// A flag of another type may collect all of its values. If the types differ, as in `15` and `15s`, one value is
+  /// invalid, and the component rejects it in either order.
+  private static func haveOneScalarType(_ values: [String]) -> Bool {
+    values.allSatisfy { (try? GoDuration.parse($0).get()) != nil }
+      || values.allSatisfy { GoInt.parse($0) != nil }
+      || values.allSatisfy { GoBool.parse($0) != nil }
   }
 
   /// Adds the conflict. The wrong leader election setting can stop a component, so it also limits the verdict.

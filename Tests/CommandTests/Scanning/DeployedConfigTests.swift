@@ -189,6 +189,12 @@ import Testing
       try output(["kubeadm.yaml": config]).contains("warning[conflicting-facts]") == isReported)
   }
 
+  @Test func `an invalid value is an error even if the flag is repeated`() throws {
+    let text = try kubespray(
+      "kube_kubeadm_controller_extra_args: {leader-elect-lease-duration: \"15\"}")
+    #expect(text.contains("error[flag-value-invalid]"))
+  }
+
   @Test func `findings in a kubespray inventory use its variables`() throws {
     let repeated = try kubespray(
       "kube_kubeadm_controller_extra_args: {node-monitor-grace-period: 30s}")
