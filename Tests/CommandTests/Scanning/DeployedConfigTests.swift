@@ -122,6 +122,21 @@ import Testing
         && text.contains("--etcd-servers is incomplete on k1"))
   }
 
+  @Test func `a spec's default for the other API servers is stated as an assumption`() throws {
+    let spec = """
+      controlPlane:
+        nodes: [{name: k1, apiServer: {flags: {etcd-servers: "http://172.16.4.21:2379"}}}, k2, k3]
+      etcd:
+        topology: external
+        members:
+          - {name: e1, address: 172.16.4.21}
+          - {name: e2, address: 172.16.4.22}
+          - {name: e3, address: 172.16.4.23}
+      """
+    let text = try output(["cluster.yaml": spec])
+    #expect(text.contains("the other API servers do not have the incomplete --etcd-servers of k1"))
+  }
+
   @Test func `a kubeadm endpoint that terminates TLS has an unknown tolerance`() throws {
     let proxy = Files.haproxy(
       bind: "*:6443 ssl crt /etc/api.pem", backend: "6443 check ssl verify none")
