@@ -28,7 +28,7 @@ package struct DesignReview {
       review.accepted = oneForEachOutage(review.accepted, in: assessment)
       reviews[cluster.name] = review
 
-      // Show a fix only for a finding, or for a single point of failure that nobody has suppressed.
+      // Show a fix only for a finding, or for a single point of failure that is not suppressed.
       let hasUnacceptedSinglePoint = assessment.standing == .fatal && review.accepted.isEmpty
       guard hasUnacceptedSinglePoint || !review.findings.isEmpty else { continue }
 

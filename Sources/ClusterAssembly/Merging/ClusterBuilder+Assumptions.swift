@@ -57,7 +57,7 @@ extension ClusterBuilder {
     }
     guard let example = incomplete.first else { return servers }
 
-    // A list with the node's own member is no worse than kubeadm's default, which has only that one.
+    // A list with the node's own member is at least as good as kubeadm's default, which has only that one.
     let includeLocalMember = incomplete.allSatisfy { server in
       server.servers.members.contains { etcd.members[$0].node == server.node }
     }

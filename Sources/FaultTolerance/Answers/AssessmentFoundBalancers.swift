@@ -11,9 +11,8 @@ extension Assessment {
   }
 
   /// The assumption under which clients still reach the API after machine failures, and the number
-  /// of machines that can then fail. It is either that nodes use local proxies, or that the load
-  /// balancers found are all there are. `nil` if the figures already cover client access, or if
-  /// neither assumption helps.
+  /// of machines that can then fail. Either the nodes use local proxies, or the input shows every
+  /// load balancer. `nil` if the figures already cover client access, or if neither assumption helps.
   package var assumedClientAccess: (assumption: Assumption, machines: Int)? {
     guard !coversClientAccess, let machines = tolerance(against: .machine).proven else {
       return nil
@@ -67,7 +66,7 @@ extension Assessment {
   /// incomplete, and those found now survive at least as many failures as before.
   ///
   /// For example, after growing from 3 nodes to 5, the same 2 load balancers become the weakest
-  /// part, but client access is no worse.
+  /// part, but client access tolerates as many failures as before.
   package func hasFoundBalancers(asGoodAs earlier: Assessment) -> Bool {
     guard case .open = model.clientPath, case .open = earlier.model.clientPath,
       model.hasRedundantKnownBalancers, earlier.model.hasRedundantKnownBalancers

@@ -178,7 +178,7 @@ extension Assessment {
     }
 
     // If the list of load balancers may be incomplete, `survives` assumes that clients get through.
-    // That is not proven if all those found could be in the lost failure domain.
+    // The assumption is unproven if every known load balancer could be in the lost failure domain.
     if survival == .survives, needsClientAccess(service),
       let reason = unplacedFoundBalancersReason(for: failures)
     {

@@ -110,7 +110,7 @@ extension DescribedCluster {
   /// Checks a stated etcd topology against the machines, or infers one from them.
   mutating func settleTopology(witnesses: [MachineRow]) {
     // `etcd_nodes: 0` says that etcd has no machines of its own, so it runs on the control-plane nodes.
-    // That does not follow if the list may be empty only because retired machines are not counted.
+    // An empty list proves nothing if retired machines may have been left out of it.
     if let list = lists[.members], list.machines.isEmpty, uncounted.isEmpty,
       topology?.value != .external
     {

@@ -114,7 +114,7 @@ extension DescribedCluster {
 
   /// Turns an invalid value of a spec key into a mark, which a rule reports as a key that was not read.
   ///
-  /// That is needed only for `hiddenKeys`, which the description reader skips. It reports other keys itself.
+  /// Only `hiddenKeys` need a mark, because the description reader skips them. It reports other keys itself.
   private func unreadMark(for problem: InputProblem) -> TextMark? {
     guard let span = problem.span else { return nil }
     let enclosingKeys = description.root.path(to: span).compactMap(\.key)

@@ -29,8 +29,7 @@ extension Cluster {
     guard let site = stated.site, site.isScanned, stated.managedProvider == nil else { return nil }
     if case .spec = site.home { return nil }
     var parts: [String] = []
-    // A node that represents a script is no count, because any number of machines may run the
-    // script.
+    // A script does not give the number of nodes, because any number of machines may run it.
     if !controlPlaneNodes.isEmpty, isControlPlaneComplete || !stated.hasScriptAsNode {
       parts.append((isControlPlaneComplete ? "" : "at least ") + nodesOutline)
     }

@@ -96,7 +96,7 @@ package struct Summary: Hashable, Sendable {
     // A spec without a header already states the topology in haplan's own terms.
     if cluster.stated.lacksHeader, !cluster.stated.isDescription { readAs = nil }
     assumed.removeAll { $0 == .sharedLeaseFlags }
-    // That step's text already says that the load balancer was not checked.
+    // A `Next` step that asks for the load balancers already says that they were not checked.
     if next.contains(where: \.asksOnlyForBalancers) {
       unknown.removeAll { $0 == .clientAccess(balancersFound: 0) || $0 == .balancerRedundancy }
     }
