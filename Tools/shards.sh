@@ -8,9 +8,10 @@ shards=()
 # Usage: start_shard NAME OPTION... Tests run one at a time, so that each suite's time is its own.
 # The results are printed at the end, so that the failures of two shards do not interleave.
 start_shard() {
-  local log="$scratch/$1.log"
+  local name=$1 log="$scratch/$1.log"
   shift
   : >"$log"
+  rm -f "$scratch/$name.passed"
 
   (
     status=0
@@ -22,9 +23,9 @@ start_shard() {
       echo "the test run did not finish; see $log"
       exit 1
     fi
-    exit $status
+    [ "$status" != 0 ] || : >"$scratch/$name.passed"
   ) &
-  shards+=($!)
+  shards+=("$name")
   wait_for_start "$!" "$log"
 }
 
@@ -42,9 +43,16 @@ start_command_shards() {
   done
 }
 
-# Fails if any shard does.
+# Fails if any shard does. A shard records its success in a file, because bash discards the exit status of a
+# finished job once a later command gets the same process ID. The tests start enough processes for that.
 wait_for_shards() {
-  local status=0 shard
-  for shard in "${shards[@]}"; do wait "$shard" || status=1; done
+  local status=0 name
+  wait
+
+  for name in "${shards[@]}"; do
+    [ ! -e "$scratch/$name.passed" ] || continue
+    echo "shard $name failed" >&2
+    status=1
+  done
   return $status
 }

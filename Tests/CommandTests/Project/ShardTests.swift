@@ -4,11 +4,13 @@ import Testing
 
 /// The parallel test processes of `bin/test --all` and `bin/release`.
 @Suite struct ShardTests {
-  /// Runs the shards `a` and `b` with a stand-in for `swift`. Both have a log from an earlier run.
-  private func runShards(swift: String) throws -> Haplan.Result {
+  /// Runs the shards `a` and `b` with a stand-in for `swift`. Both passed in an earlier run.
+  private func runShards(swift: String, beforeWaiting: String = "") throws -> Haplan.Result {
     let directory = try TemporaryDirectory()
-    try directory.write("a.log", "◇ Test run started.\n")
-    try directory.write("b.log", "◇ Test run started.\n")
+    for shard in ["a", "b"] {
+      try directory.write("\(shard).log", "◇ Test run started.\n")
+      try directory.write("\(shard).passed", "")
+    }
     try directory.write(
       "run",
       """
@@ -19,8 +21,9 @@ import Testing
       \(swift)
       }
       scratch=. options=(-c release)
-      start_shard a
-      start_shard b
+      start_shard a --filter a
+      start_shard b --filter b
+      \(beforeWaiting)
       wait_for_shards
       """)
 
@@ -46,5 +49,18 @@ import Testing
     #expect(result.status == 1)
     #expect(result.stdout.contains("the test run did not finish; see ./a.log"))
     #expect(result.stdout.contains("the test run did not finish; see ./b.log"))
+  }
+
+  /// A plain `wait` makes bash discard the exit statuses, as the reuse of a process ID does.
+  @Test(arguments: ["none", "a", "b"])
+  func `a shard's result counts after bash has discarded its exit status`(failing: String) throws {
+    let result = try runShards(
+      swift: """
+        echo 'Test run with 1 test'
+        [[ $* != *'--filter \(failing)' ]]
+        """,
+      beforeWaiting: "wait")
+
+    #expect(result.status == (failing == "none" ? 0 : 1), "\(result.stderr)")
   }
 }
