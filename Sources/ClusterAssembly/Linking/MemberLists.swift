@@ -49,7 +49,8 @@ struct MemberLists {
   /// The kubectl context that produced the document.
   let context: String?
   /// Whether the document lists a single node, which may be the output of `kubectl get node m1`.
-  let listsSingleNode: Bool
+  /// A server list that names the node's cluster has all of that cluster's nodes.
+  let mayBeOneNodeOfSeveral: Bool
 
   init(_ document: Document) {
     let part = document.part
@@ -66,7 +67,8 @@ struct MemberLists {
     members = Set(part.members.compactMap(\.name?.value))
     own = Set(etcd.compactMap { $0.flag("name")?.text })
     context = part.isLive ? part.name?.value : nil
-    listsSingleNode = part.nodes.count == 1
+    let isNamedClusterInTable = part.stated.serverTable != nil && part.name != nil
+    mayBeOneNodeOfSeveral = part.nodes.count == 1 && !isNamedClusterInTable
     // A documentation page that shows one member means a single-member cluster. A real config may
     // have been written before other members joined.
     let isWhole = document.isPage && etcd.contains(where: Self.hasKnownInitialMembers)

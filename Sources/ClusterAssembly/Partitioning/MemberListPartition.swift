@@ -58,7 +58,9 @@ struct MemberListPartition {
   ) -> [Int]? {
     for kind in MemberLists.Kind.all {
       let telling = lists.indices.filter { lists[$0].kinds.contains(kind) }
-      if kind.network == .nodes, telling.allSatisfy({ lists[$0].listsSingleNode }) { continue }
+      if kind.network == .nodes, telling.allSatisfy({ lists[$0].mayBeOneNodeOfSeveral }) {
+        continue
+      }
       let found = Set(telling.map { leaders[$0] })
       if found.count > 1, !hasWhole || found.contains(0) { return found.sorted() }
     }
