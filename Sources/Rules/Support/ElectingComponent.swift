@@ -156,18 +156,27 @@ final class ElectingComponent {
     return GoDuration.format(nanoseconds, like: written ?? "")
   }
 
-  /// Returns the flag for a duration, or its field if the value comes from a scheduler config file.
+  /// Returns the name under which the user sets a duration: a flag, a field of the scheduler's config
+  /// file, or an installer's variable.
   func settingName(of timing: LeaderElection.Timing) -> String {
     // A duration that is not set would be added next to one that is.
     let candidates = [timing] + LeaderElection.Timing.allCases
     let set = candidates.firstResult { invocation.flag(flag($0))?.flagSet }
-    guard let set, view.cluster.flagSets[set].style == .configurationFields else {
-      return "--\(flag(timing))"
-    }
+    let style = set.map { view.cluster.flagSets[$0].style }
+    if case .namedFields = style, let variable = installerVariable(for: timing) { return variable }
+    guard style == .configurationFields else { return "--\(flag(timing))" }
+
     return switch timing {
     case .lease: "leaseDuration"
     case .renewDeadline: "renewDeadline"
     case .retryPeriod: "retryPeriod"
+    }
+  }
+
+  private func installerVariable(for timing: LeaderElection.Timing) -> String? {
+    invocation.layers.firstResult { layer in
+      guard case .namedFields(let names) = view.cluster.flagSets[layer].style else { return nil }
+      return names[flag(timing)]
     }
   }
 

@@ -70,25 +70,17 @@ extension KubesprayReader {
   mutating func readFlags() {
     for component in Component.allCases {
       let fields = Self.fields.filter { $0.component == component }
-      var names = Dictionary(
+      let names = Dictionary(
         uniqueKeysWithValues: fields.map {
           ($0.flag, Self.variableName(prefix: $0.prefix, flag: $0.flag))
         })
-      var flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
-      for option in Self.schedulerOptions where component == .scheduler {
-        let options = clusterVariable("kube_scheduler_leader_elect_extra_opts")?.collection
-        guard let entry = options?.entry(option.key), var flag = argument(entry.key, entry.value)
-        else { continue }
-
-        flag.name = option.flag
-        flags.append(flag)
-        names[option.flag] = option.key
-      }
+      let flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
       let isKnown = component.electsLeader && !files.isEmpty && !controlPlane.isEmpty
       if !flags.isEmpty || isKnown {
         add(flags, component, .namedFields(names), at: anchor(of: component))
       }
     }
+    readSchedulerOptions()
     for (name, component) in Self.arguments {
       guard let variable = clusterVariable(name), let mapping = variable.collection else {
         continue
@@ -113,6 +105,25 @@ extension KubesprayReader {
     }
     readExtraVariables()
     if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousAuthDisabled() }
+  }
+
+  /// Reads the scheduler's extra leader election options. They form a separate flag set, so that a fix
+  /// never adds an inventory variable inside their mapping.
+  private mutating func readSchedulerOptions() {
+    guard let variable = clusterVariable("kube_scheduler_leader_elect_extra_opts") else { return }
+
+    var flags: [Flag] = []
+    var names: [String: String] = [:]
+    for option in Self.schedulerOptions {
+      guard let entry = variable.collection?.entry(option.key),
+        var flag = argument(entry.key, entry.value)
+      else { continue }
+
+      flag.name = option.flag
+      flags.append(flag)
+      names[option.flag] = option.key
+    }
+    if !flags.isEmpty { add(flags, .scheduler, .namedFields(names), at: variable.nameSpan) }
   }
 
   /// Returns the repetition if kubespray writes the same flag before an extra argument. The scheduler gets
