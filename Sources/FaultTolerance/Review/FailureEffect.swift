@@ -92,7 +92,9 @@ extension Assessment {
     let elements = elements(ofKind: kind)
     if elements.isEmpty { return nil }
 
-    let cut = figures(of: .controlPlane, among: elements)?.weakestCut
+    let known =
+      figures(of: .controlPlane, among: elements) ?? figures(of: .etcdQuorum, among: elements)
+    let cut = known?.weakestCut
     let mayLoseBalancers = count > provenBalancerTolerance(against: kind)
     var effect = effect(witness: cut.flatMap { $0.count <= count ? $0 : nil }) { service in
       let row = kind.failureClass.flatMap { tolerance(of: service, against: $0) }
@@ -140,10 +142,18 @@ extension Assessment {
   /// Returns the effect with these outcomes. `witness` is one of many scenarios that cause an outage, so
   /// only its main cause is kept.
   private func effect(witness: [Element]?, _ outcome: (Service) -> MatrixOutcome) -> FailureEffect {
-    let outcomes = Dictionary(
+    var outcomes = Dictionary(
       uniqueKeysWithValues: (FailureEffect.services + [.etcdQuorum]).map {
         ($0, excludedServices.contains($0) ? .down : outcome($0))
       })
+
+    // Every service needs etcd's quorum, even if its other failure conditions are unknown.
+    if workingServices.contains(.etcdQuorum), let quorum = outcomes[.etcdQuorum],
+      quorum.needsHighlight
+    {
+      outcomes = outcomes.mapValues { $0 == .unknown ? quorum : $0 }
+    }
+
     let working = workingServices.compactMap { outcomes[$0] }
     let result: FailureEffect.Result =
       if working.contains(where: \.needsHighlight) {

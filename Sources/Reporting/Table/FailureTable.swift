@@ -91,7 +91,7 @@ extension FailureList {
   fileprivate func cell(for row: Row) -> ReviewGrid.Cell {
     let effect = row.effect
     let tone = tone(of: row)
-    guard effect.lostServices.isEmpty else {
+    if effect.result == .down || !effect.lostServices.isEmpty {
       let isOnlyInSomeCases = effect.lostServices.contains { effect.outcomes[$0] == .mayFail }
       return .init(
         (effect.partialLoss ?? "down") + (isOnlyInSomeCases ? " in some cases" : ""),
