@@ -61,15 +61,17 @@ extension ClusterBuilder {
     let includeLocalMember = incomplete.allSatisfy { server in
       server.servers.members.contains { etcd.members[$0].node == server.node }
     }
-    let reason =
-      "its config is not in the input, and --etcd-servers is incomplete on \(example.name)"
+    var unseen = EtcdServers(
+      source: .unknown("--etcd-servers is incomplete on \(example.name)"),
+      span: example.servers.span, endpoints: [])
+    unseen.lacksConfigFile = true
+
     return servers.map { server in
       let isNoBetter = includeLocalMember && server.listsOnlyLocalMember(of: etcd.members)
       if server.servers.isStated || server.servers.members.isEmpty || isNoBetter { return server }
 
       return APIServer(
-        name: server.name, node: server.node, invocation: server.invocation,
-        servers: EtcdServers(source: .unknown(reason), span: example.servers.span, endpoints: []))
+        name: server.name, node: server.node, invocation: server.invocation, servers: unseen)
     }
   }
 

@@ -16,6 +16,13 @@ public struct APIServer: Sendable {
     self.servers = servers
   }
 
+  /// A sentence that says why it is unknown which etcd members this API server reaches; `nil` if it is known.
+  public var unknownEndpointsMessage: String? {
+    guard let reason = servers.unknownReason else { return nil }
+    if servers.lacksConfigFile { return "\(reason), and the config of \(name) is not in the input" }
+    return "the etcd endpoints of \(name) are unknown: \(reason)"
+  }
+
   /// Returns whether the API server reaches etcd only on its own node. `listed` replaces the indices
   /// of the members that its endpoints name.
   public func listsOnlyLocalMember(of members: [Member], listed: [Int]? = nil) -> Bool {
@@ -49,6 +56,8 @@ public struct EtcdServers: Sendable {
   public let endpoints: [EtcdEndpoint]
   /// The reason why the list proves no tolerance, if that depends on whether a stray name is a DNS alias.
   let aliasDoubt: String?
+  /// Whether the endpoints are unknown only because the input has no unit or manifest for this API server.
+  public var lacksConfigFile = false
 
   public init(source: Source, span: Span?, endpoints: [EtcdEndpoint], aliasDoubt: String? = nil) {
     self.aliasDoubt = aliasDoubt

@@ -84,10 +84,8 @@ extension Assessment {
     if cluster.datastoreName != nil { return nil }
 
     for server in cluster.apiServers {
-      if let reason = server.servers.unknownReason {
-        return gap(
-          .etcdEndpoints, "the etcd endpoints of \(server.name) are unknown: \(reason)",
-          at: server.servers.span)
+      if let message = server.unknownEndpointsMessage {
+        return gap(.etcdEndpoints, message, at: server.servers.span)
       }
       if server.servers.source == .assumed {
         let isStacked = cluster.etcd.topology?.value == .stacked

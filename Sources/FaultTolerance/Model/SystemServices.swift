@@ -200,12 +200,7 @@ extension SystemModel {
     }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
     guard cluster.datastoreName == nil else { return nil }
-    for server in cluster.apiServers {
-      if let reason = server.servers.unknownReason {
-        return "the etcd endpoints of \(server.name) are unknown: \(reason)"
-      }
-    }
-    return nil
+    return cluster.apiServers.lazy.compactMap(\.unknownEndpointsMessage).first
   }
 
   private func missingFact(of path: ClientPath) -> String? {

@@ -48,7 +48,8 @@ package enum NextStep: Hashable, Sendable {
   case passNodeCount(Int)
   /// Add a command's output to the input, which is the `paths` in `config` for a declared cluster.
   case add(Listing, config: String?)
-  case addAPIServerConfig(config: String?)
+  /// Add the unit or manifest of the API servers on these nodes, or of any one if the list is empty.
+  case addAPIServerConfig(nodes: [String], config: String?)
   /// Give machines a failure domain in a spec, or in a converted one for `nil`.
   case placeMachines([String], level: String, spec: String?)
   /// Give dependencies their failure domains, or their machines if the cluster has no domains.

@@ -76,8 +76,9 @@ extension NextStep {
     case .mergeSpec: return "state the missing facts in a spec\(example), and pass it with --merge"
     case .passNodeCount: return "pass the number of nodes with --control-planes N"
     case .add(let listing, let config): return "add \(listing.text) to \(input(config))"
-    case .addAPIServerConfig(let config):
-      return "add kube-apiserver's unit or manifest to \(input(config))"
+    case .addAPIServerConfig(let nodes, let config):
+      let origin = nodes.isEmpty ? "" : " from \(Words.few(nodes))"
+      return "add kube-apiserver's unit or manifest\(origin) to \(input(config))"
     case .placeMachines(let names, let level, let spec):
       let domain = "\(level): \(level.uppercased())"
       let example = "{name: \(YAMLText.scalar(names.first ?? "m1")), domains: {\(domain)}}"

@@ -351,12 +351,17 @@ struct NextSteps {
     ask(.nodeZones(zones))
   }
 
-  /// Asks for kube-apiserver's config if `--etcd-servers` is only assumed to list every member,
-  /// unless the input is a spec alone.
+  /// Asks for kube-apiserver's config if `--etcd-servers` is unknown without it, or is only assumed to
+  /// list every member. The assumption needs no step if the input is a spec alone.
   private mutating func askEtcdEndpoints() {
+    let unseen = cluster.apiServers.filter(\.servers.lacksConfigFile).map(\.name)
+    guard unseen.isEmpty else {
+      return steps.append(.addAPIServerConfig(nodes: unseen, config: listingConfig))
+    }
+
     let isSpec = cluster.formats == [.haplan] && specPath != nil
     guard evidence.assumed.contains(.allEtcdEndpoints), !isSpec else { return }
-    further.append(.addAPIServerConfig(config: listingConfig))
+    further.append(.addAPIServerConfig(nodes: [], config: listingConfig))
   }
 }
 

@@ -159,7 +159,9 @@ import Testing
     case .add(.nodes, _), .add(.terraform, _): return cluster.controlPlaneBasis == .stated
     case .add(let listing, _):
       return !summary.next.contains { if case .add(listing, _) = $0 { true } else { false } }
-    case .addAPIServerConfig: return !summary.assumed.contains(.allEtcdEndpoints)
+    case .addAPIServerConfig:
+      return !summary.assumed.contains(.allEtcdEndpoints)
+        && !cluster.apiServers.contains(where: \.servers.lacksConfigFile)
     case .placeMachines(let names, let level, _):
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)

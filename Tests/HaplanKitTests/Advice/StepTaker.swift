@@ -40,13 +40,17 @@ struct StepTaker {
     case .add(let listing, let config):
       guard let output = output(of: listing) else { return false }
       add(output, listedIn: config)
-    case .addAPIServerConfig(let config):
+    case .addAPIServerConfig(let nodes, let config):
       let urls = cluster.etcd.members.map {
         $0.clientURLs.first?.value ?? "https://\($0.name):2379"
       }
-      add(
-        "[Service]\nExecStart=/usr/bin/kube-apiserver --etcd-servers=\(urls.joined(separator: ","))\n",
-        listedIn: config)
+      let unit =
+        "[Service]\nExecStart=/usr/bin/kube-apiserver --etcd-servers=\(urls.joined(separator: ","))"
+      if nodes.isEmpty { add(unit + "\n", listedIn: config) }
+      for node in cluster.nodes where nodes.contains(node.name) {
+        guard let address = node.address else { return false }
+        add("\(unit) --advertise-address=\(address.value)\n", listedIn: config)
+      }
     case .placeMachines(let names, let level, let spec):
       guard let spec else { return false }
       editCluster(in: spec) { [self] in placing(names, at: level, in: $0) }

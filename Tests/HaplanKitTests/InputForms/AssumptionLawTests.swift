@@ -123,7 +123,7 @@ import Testing
     switch assumption {
     case .nodesFound(let count): _ = taker.take(.passNodeCount(count))
     case .allEtcdEndpoints:
-      _ = taker.take(.addAPIServerConfig(config: nil))
+      _ = taker.take(.addAPIServerConfig(nodes: [], config: nil))
       var files = taker.files
       files[files.count - 1].text = files[files.count - 1].text.replacing(
         "--etcd-servers=",
