@@ -54,6 +54,20 @@ import Testing
     #expect(try clusterCount(["prod/a.env": Self.nodeList, "staging/a.env": Self.nodeList]) == 2)
   }
 
+  private static let singleNodeClusters: [[String: String]] = [
+    ["servers.csv": "host,role,cluster\nash,control-plane,shop\nelm,control-plane,lab\n"],
+    [
+      "servers.md": "## Shop\n\n| Host | Role |\n|---|---|\n| ash | control-plane |\n\n"
+        + "## Lab\n\n| Host | Role |\n|---|---|\n| elm | control-plane |\n"
+    ],
+  ]
+
+  @Test(arguments: singleNodeClusters)
+  func `the single-node clusters of a server list stay separate`(_ files: [String: String]) throws {
+    let report = try Files.run(["check", "-o", "json"] + files.keys, on: files).json()
+    #expect((report["clusters"] as? [Any])?.count == 2)
+  }
+
   @Test func `a list of nodes keeps the etcd of the install command`() throws {
     let script = "#!/bin/sh\ntalosctl gen config site https://172.16.4.100:6443\n"
     #expect(
@@ -111,15 +125,23 @@ import Testing
 
   // MARK: Verdicts below a finding
 
+  private static let oneIncompleteList = [
+    "hosts.ini": Files.inventory(etcd: etcdGroup),
+    "k1/kube-apiserver.service":
+      "[Service]\nExecStart=/usr/bin/kube-apiserver --advertise-address=172.16.4.1 --etcd-servers=http://172.16.4.21:2379\n",
+  ]
+
+  @Test func `a lost quorum is an outage even if the etcd endpoints are unknown`() throws {
+    let table = try Files.run(["table", "-o", "markdown"], on: Self.oneIncompleteList).stdout
+    #expect(table.contains("| Any 2 etcd hosts | down: no quorum |"), "\(table)")
+  }
+
   @Test func `an unseen API server may have the same incomplete list`() throws {
-    let text = try output([
-      "hosts.ini": Files.inventory(etcd: Self.etcdGroup),
-      "k1/kube-apiserver.service":
-        "[Service]\nExecStart=/usr/bin/kube-apiserver --advertise-address=172.16.4.1 --etcd-servers=http://172.16.4.21:2379\n",
-    ])
+    let text = try output(Self.oneIncompleteList)
     #expect(
       text.contains("fault tolerance unknown")
         && text.contains("--etcd-servers is incomplete on k1"))
+    #expect(text.contains("add kube-apiserver's unit or manifest from k2 and k3"), "\(text)")
   }
 
   @Test func `a spec's default for the other API servers is stated as an assumption`() throws {
@@ -221,6 +243,63 @@ import Testing
     let enabled = ["", "arp_", "controlplane_"].map { "kube_vip_\($0)enabled: true\n" }.joined()
     let vip = try kubespray(enabled + "kube_vip_address: 172.16.4.100\nkube_vip_renewdeadline: 9")
     #expect(vip.contains("set kube_vip_leaseduration="))
+  }
+
+  @Test func `a lease fix adds kubespray's variable outside the scheduler's extra options`() throws
+  {
+    let variables = """
+      kube_scheduler_leader_elect_renew_deadline: 20s
+      kube_scheduler_leader_elect_extra_opts:
+        retryPeriod: 3s
+
+      """
+    let files = [
+      "hosts.ini": Files.inventory(group: "kube_control_plane"), "group_vars/all.yml": variables,
+    ]
+    let patch = try Files.run(["check", "--fix", "--diff"], on: files).stdout
+
+    #expect(try output(files).contains("raise kube_scheduler_leader_elect_lease_duration to 30s"))
+    #expect(patch.contains("\n+kube_scheduler_leader_elect_lease_duration: 30s\n"))
+  }
+
+  @Test(arguments: [("secrets-encryption: true", false), ("flannel-backend: none", true)])
+  func `only a key that RKE2 lacks shows a standalone k3s server`(key: String, isK3s: Bool) throws {
+    let text = try output([
+      "config.yaml": "tls-san: [172.16.4.100]\nwrite-kubeconfig-mode: \"0600\"\n\(key)\n"
+    ])
+    #expect(text.contains("without cluster-init") == isK3s, "\(text)")
+  }
+
+  @Test(arguments: [("address", true), ("externalAddress", false)])
+  func `a k0s config without an external address is assumed to have no load balancer`(
+    key: String, isAssumed: Bool
+  ) throws {
+    let config = """
+      apiVersion: k0s.k0sproject.io/v1beta1
+      kind: ClusterConfig
+      spec: {api: {\(key): 172.16.4.1}, storage: {type: etcd}}
+      """
+    let text = try Files.run(["check", "--control-planes", "3"], on: ["k0s.yaml": config]).stdout
+    #expect(text.contains("`spec.api.externalAddress` is not set") == isAssumed, "\(text)")
+  }
+
+  @Test(arguments: [
+    ("/cluster/etcd/extraArgs", true), ("/cluster/apiServer", true), ("/cluster/proxy", false),
+  ])
+  func `a Talos JSON patch is reported if it may change a setting that haplan reads`(
+    path: String, isReported: Bool
+  ) throws {
+    let config = """
+      clusterName: site
+      talosVersion: v1.10.3
+      endpoint: https://172.16.4.1:6443
+      nodes: [{hostname: k1, ipAddress: 172.16.4.1, controlPlane: true, installDisk: /dev/sda}]
+      patches:
+        - |-
+          - {op: add, path: \(path), value: {}}
+      """
+    let report = try Files.run(["check", "-o", "json"], on: ["talconfig.yaml": config]).stdout
+    #expect(report.contains("the effect of a JSON patch") == isReported)
   }
 
   @Test(arguments: [("v1.33.2", false), ("v1.34.2", true)])
