@@ -200,7 +200,7 @@ extension SystemModel {
     }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
     guard cluster.datastoreName == nil else { return nil }
-    return cluster.apiServers.lazy.compactMap(\.unknownEndpointsMessage).first
+    return cluster.apiServers.firstResult(\.unknownEndpointsMessage)
   }
 
   private func missingFact(of path: ClientPath) -> String? {
