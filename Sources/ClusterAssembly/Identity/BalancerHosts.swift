@@ -5,14 +5,16 @@ internal import Syntax
 struct BalancerHosts {
   /// The keys of the addresses that belong to no node: VIPs, and those of managed or dedicated proxies.
   private var shared: [String] = []
-  /// The control-plane endpoint and the load balancers' machines, any of which may also be a node.
+  /// The load balancers' machines, any of which may also be a node.
   private var others: [String] = []
+  /// The control-plane endpoints, which should lead to a load balancer, but may be a node's address.
+  private var endpoints: [String] = []
   /// The load balancers in front of etcd.
   private(set) var etcdProxies: [EtcdProxy] = []
 
   init(_ documents: [Document]) {
     for document in documents {
-      if let endpoint = document.part.endpoint { others.append(endpoint.value) }
+      if let endpoint = document.part.endpoint { endpoints.append(endpoint.value) }
       for balancer in document.part.balancers { add(balancer, on: document.machine) }
       for balancer in document.part.stated.declaration?.balancers?.value ?? [] {
         add(balancer, on: nil)
@@ -50,6 +52,11 @@ struct BalancerHosts {
   /// Returns whether a host that is not a node's leads to a load balancer.
   func contains(_ host: String) -> Bool {
     guard !HostName.isLoopback(host) else { return false }
-    return isShared(host) || HostTable(others.map(HostName.addressKey)).contains(host)
+    return isStated(host) || HostTable(endpoints.map(HostName.addressKey)).contains(host)
+  }
+
+  /// Returns whether a file gives a load balancer this host, rather than only using it as the endpoint.
+  func isStated(_ host: String) -> Bool {
+    isShared(host) || HostTable(others.map(HostName.addressKey)).contains(host)
   }
 }

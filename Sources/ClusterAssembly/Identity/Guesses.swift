@@ -66,4 +66,9 @@ struct Guesses {
 extension [FailureDomain] {
   /// The domains as the traits of a `Guesses.Item`.
   var traits: String { map { "\($0.level)=\($0.names)" }.sorted().joined() }
+
+  /// Returns whether each of the other domains is among these, wherever it is stated.
+  func includes(_ others: [FailureDomain]) -> Bool {
+    others.allSatisfy { other in contains { $0.level == other.level && $0.names == other.names } }
+  }
 }

@@ -62,11 +62,22 @@ extension ClusterBuilder {
     }
   }
 
-  /// Returns the first endpoint for each host and port, without invalid and loopback URLs.
+  /// Returns the client URL that an endpoint implies. The peer port is a mistake in the endpoint, and no
+  /// evidence that the member serves clients there.
+  static func clientURL(meantBy endpoint: String) -> String {
+    guard let url = EndpointURL.parse(endpoint), url.port == StandardPort.etcdPeer else {
+      return endpoint
+    }
+    let scheme = url.scheme.map { "\($0)://" } ?? ""
+    return scheme + HostPort(host: url.host, port: StandardPort.etcd).text
+  }
+
+  /// Returns the client URL for each host and port of the endpoints, without invalid and loopback URLs.
   static func distinctRemoteEndpoints(_ endpoints: [Located<String>]) -> [(
     endpoint: Located<String>, host: String
   )] {
-    let parsed = endpoints.compactMap { text in EndpointURL.parse(text.value).map { (text, $0) } }
+    let urls = endpoints.map { $0.map(clientURL(meantBy:)) }
+    let parsed = urls.compactMap { text in EndpointURL.parse(text.value).map { (text, $0) } }
     return parsed.filter { !$1.isLoopback }.uniqued { EndpointKey($0.1) }.map { ($0, $1.host) }
   }
 

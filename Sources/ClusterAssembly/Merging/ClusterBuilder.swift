@@ -79,6 +79,7 @@ struct ClusterBuilder {
     facts.distribution = strongest { $0.part.stated.distribution }
     facts.fencing = strongest { $0.part.stated.fencing }
     facts.balancersStatedAt = balancersStatedAt
+    facts.specStatesExternalEtcd = specStatesExternalEtcd
     facts.installer = strongest { $0.part.stated.installer }
 
     facts.management = management

@@ -188,10 +188,14 @@ struct EndpointMatcher {
     case .nothing where etcd.basis == .stated: return EtcdEndpoint(text: text, .strayName)
     case .machine where url.isNamed && targets.comparesNames && etcd.basis == .stated:
       return EtcdEndpoint(text: text, .strayName)
+    case .machine where etcd.basis == .stated && !hasKnownAddresses && areMembersPlaced:
+      return EtcdEndpoint(text: text, .strayName)
     case .machine, .nothing, .unknown:
       return EtcdEndpoint(text: text, url.isNamed || hasNameOnlyMember ? .unresolved : nil)
     }
   }
+
+  private var areMembersPlaced: Bool { etcd.members.allSatisfy { $0.node != nil } }
 
   private func hasClientURL(_ url: EndpointURL) -> Bool {
     !url.isLoopback && memberByClientURL[EndpointKey(url)] != nil
@@ -203,10 +207,13 @@ struct EndpointMatcher {
     guard
       let endpoint = endpoints.first(where: \.isUnresolved)
         ?? endpoints.first(where: { $0.doubt != nil }),
-      let doubt = endpoint.doubt, etcd.basis == .stated || doubt == .loadBalancer
+      let doubt = endpoint.doubt
     else { return nil }
 
     let known = Set(endpoints.compactMap(\.member))
+    let mayHideMembers = etcd.basis == .stated || (etcd.isComplete && known.isEmpty)
+    guard mayHideMembers || doubt == .loadBalancer else { return nil }
+
     let listsLocalMember = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
     if listsLocalMember || known.count > etcd.tolerance { return nil }
 
@@ -214,6 +221,8 @@ struct EndpointMatcher {
     return switch doubt {
     case .loadBalancer:
       "\(text) is a load balancer in front of etcd, whose failures are not modeled"
+    case .strayName where EndpointURL.parse(text)?.isNamed == false:
+      "\(text) is a machine that is not known to run etcd"
     case .strayName: "\(text) matches no etcd member, but may be a DNS alias"
     case .unresolved where EndpointURL.parse(text)?.isNamed == true:
       "\(text) is a DNS name that may resolve to any etcd member"
@@ -221,11 +230,14 @@ struct EndpointMatcher {
     }
   }
 
-  /// Returns whether unmatched endpoints are certain to reach no member: all are loopback
-  /// addresses, and the node of every member is known.
+  /// Returns whether unmatched endpoints are certain to reach no member. Each has the peer port, or is a
+  /// loopback address while the node of every member is known.
   func canRuleOutMembers(_ endpoints: [EtcdEndpoint], from node: Int?) -> Bool {
-    node != nil && etcd.members.allSatisfy { $0.node != nil }
-      && endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isLoopback == true }
+    endpoints.allSatisfy { endpoint in
+      guard let url = EndpointURL.parse(endpoint.text.value) else { return false }
+      return url.port == StandardPort.etcdPeer
+        || (url.isLoopback && node != nil && areMembersPlaced)
+    }
   }
 
   /// Returns the endpoints that a policy gives the API server on `node`, located at `span`.

@@ -11,7 +11,15 @@ extension ClusterBuilder {
   ) -> [Int: Located<String>] {
     guard !lists.isEmpty else { return [:] }
 
-    let endpoints = Self.distinctRemoteEndpoints(followingBalancers(in: lists).flatMap(\.endpoints))
+    // With one endpoint for each member, a host is a member's even if clients use it as the API's endpoint.
+    let written = Self.distinctRemoteEndpoints(lists.flatMap(\.endpoints))
+    let listsEachMember =
+      written.count > 1 && written.count == facts.count
+      && machines.balancerHosts.etcdProxies.isEmpty
+      && !written.contains { machines.balancerHosts.isStated($0.host) }
+    let endpoints =
+      listsEachMember
+      ? written : Self.distinctRemoteEndpoints(followingBalancers(in: lists).flatMap(\.endpoints))
     memberTargets = targets(facts, places: places, entries: endpoints.map(\.host))
     let unaddressed = facts.indices.filter { index in
       facts[index].clientURLs.isEmpty && facts[index].peerURLs.isEmpty
@@ -21,7 +29,8 @@ extension ClusterBuilder {
 
     var known = HostTable()
     for (index, fact) in facts.enumerated() {
-      for host in [fact.name?.value, fact.node?.value].compactMap(\.self) + fact.hosts {
+      let address = address(ofMember: fact, on: places[index])
+      for host in [fact.name, fact.node, address].compactMap(\.?.value) + fact.hosts {
         known.add(host, at: index)
       }
     }
@@ -30,14 +39,17 @@ extension ClusterBuilder {
     }
 
     let open = unaddressed.filter { !matches.contains($0) }
+    // An external member that a spec names has a machine of its own, unless the spec gives it a node.
+    let mayBeOnNodes = open.allSatisfy { index in
+      let hasOwnMachine = specStatesExternalEtcd && facts[index].name != nil
+      return places[index] == nil && facts[index].node == nil && !hasOwnMachine
+    }
     let unmatched = endpoints.indices.filter { index in
       guard matches[index] == nil else { return false }
       let resolution = machines.resolve(
         endpoints[index].host, among: memberTargets, inListOf: endpoints.count)
-      if case .machine = resolution {
-        return open.allSatisfy { places[$0] == nil && facts[$0].node == nil }
-      }
-      return resolution == .unknown
+      if case .machine = resolution { return mayBeOnNodes }
+      return resolution == .unknown || (resolution == .loadBalancer && listsEachMember)
     }
     // Each endpoint needs a member of its own. A single DNS name may be a load balancer for all of them.
     guard let first = unmatched.first, unmatched.count <= open.count else { return [:] }
@@ -50,7 +62,9 @@ extension ClusterBuilder {
     // Endpoints differ if only some API servers list them, or if some are on control-plane nodes.
     let items = unmatched.map { index in
       let (endpoint, host) = endpoints[index]
-      let listers = lists.map { $0.endpoints.contains { $0.value == endpoint.value } }
+      let listers = lists.map { list in
+        list.endpoints.contains { Self.clientURL(meantBy: $0.value) == endpoint.value }
+      }
       return Guesses.Item(index: index, name: host, traits: "\(listers) \(machines[host] != nil)")
     }
     let candidates = open.map { index in

@@ -122,13 +122,17 @@ extension ClusterBuilder {
   }
 
   /// Whether etcd is implicitly stacked: API servers list only loopback endpoints, and either no
-  /// file names a member or kubeadm manifests exist for only some of the nodes.
+  /// file names or places a member, or kubeadm manifests exist for only some of the nodes.
   var isImplicitlyStacked: Bool {
-    let lists = writtenEtcdServers
-    if lists.isEmpty { return isEtcdSeenOnSome }
-    let isNamed = documents.flatMap(\.part.members).contains { !$0.isAnonymous }
-    return (isEtcdSeenOnSome || !isNamed)
-      && lists.flatMap(\.value).allSatisfy { EndpointURL.parse($0)?.isLoopback == true }
+    if specStatesExternalEtcd { return false }
+
+    let endpoints = writtenEtcdServers.flatMap(\.value)
+    if endpoints.isEmpty { return isEtcdSeenOnSome }
+    let isDescribed = documents.flatMap(\.part.members).contains {
+      !$0.isAnonymous || !$0.domains.isEmpty
+    }
+    return (isEtcdSeenOnSome || !isDescribed)
+      && endpoints.allSatisfy { EndpointURL.parse($0)?.isLoopback == true }
   }
 
   private var isEtcdSeenOnSome: Bool {
@@ -175,6 +179,15 @@ extension ClusterBuilder {
           set.component == .etcd && (document.part.format == .staticPod || set.usesKubeadmEtcdCA)
         }
     } && appearsStacked
+  }
+
+  /// Whether a spec or a description says that etcd is external. In an installer's config, that word may
+  /// mean only that the installer does not manage etcd.
+  var specStatesExternalEtcd: Bool {
+    documents.contains { document in
+      document.part.format == .haplan && document.part.topology?.value == .external
+        && !document.part.stated.guesses.contains { $0.value == .etcdTopology(.external) }
+    }
   }
 
   /// Whether a file declares external etcd.

@@ -127,7 +127,8 @@ extension ClusterBuilder {
     }
   }
 
-  /// Pairs the unmatched members with the control-plane nodes that have no member, in order.
+  /// Pairs the unmatched members with the control-plane nodes that have no member, in order. A member
+  /// with failure domains gets a node in those domains, if one is free.
   private mutating func placeByPosition(
     _ facts: [MemberFact], _ places: inout [Int?], names: [String],
     skipping membersWithoutMachines: Set<Int>, isStacked: Bool
@@ -135,19 +136,26 @@ extension ClusterBuilder {
     let unplaced = facts.indices.filter {
       places[$0] == nil && facts[$0].node == nil && !membersWithoutMachines.contains($0)
     }
-    guard let first = unplaced.first else { return }
 
-    let free = nodes.indices.filter {
-      nodes[$0].isControlPlane && mayRunEtcd($0) && !places.contains($0)
-        && (isStacked || !nodes[$0].hasIP)
+    func place(_ members: [Int], in domains: [FailureDomain]) {
+      guard let first = members.first else { return }
+
+      let free = nodes.indices.filter {
+        nodes[$0].isControlPlane && mayRunEtcd($0) && !places.contains($0)
+          && (isStacked || !nodes[$0].hasIP) && nodes[$0].domains.includes(domains)
+      }
+      let items = members.map { Guesses.Item(index: $0, name: names[$0], traits: facts[$0].traits) }
+      let candidates = free.map(machines.item)
+      let pairs = machines.guesses.pair(
+        items, with: candidates, at: facts[first].span, assumption: Assumption.membersOnNodes)
+      for (member, node) in pairs { places[member] = node }
     }
-    let members = unplaced.map {
-      Guesses.Item(index: $0, name: names[$0], traits: facts[$0].traits)
+
+    let withDomains = unplaced.filter { !facts[$0].domains.isEmpty }
+    for group in withDomains.grouped(by: { facts[$0].domains.traits }) {
+      place(group, in: facts[group[0]].domains)
     }
-    let candidates = free.map(machines.item)
-    let pairs = machines.guesses.pair(
-      members, with: candidates, at: facts[first].span, assumption: Assumption.membersOnNodes)
-    for (member, node) in pairs { places[member] = node }
+    place(unplaced.filter { places[$0] == nil }, in: [])
   }
 
   /// Gives a machine of its own to each unmatched member that cannot be on a control-plane node,

@@ -48,6 +48,8 @@ public struct StatedFacts: Sendable {
   public var serverTable: FileID?
   /// Whether a table, an inventory or a spec does not say where etcd runs, so that it is assumed to be stacked.
   public var assumesStackedEtcd = false
+  /// Whether a spec or a description says that etcd is external.
+  public var specStatesExternalEtcd = false
   /// The assumption to state if no other file says where etcd runs either. Only fragments set this.
   @Boxed public var omittedEtcd: Located<Assumption>?
   /// The failure domain levels whose order is specified, widest first.

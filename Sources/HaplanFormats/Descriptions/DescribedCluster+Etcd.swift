@@ -139,15 +139,24 @@ extension DescribedCluster {
         related: [.init("the nodes are defined here", nodes.span)]))
   }
 
-  /// Infers stacked etcd if every member is on a control-plane node, and external etcd if none is.
+  /// Infers stacked etcd if every member is on a control-plane node, and external etcd if none is. Members
+  /// that are only counted are stacked if the API servers reach them on a loopback address.
   private mutating func inferTopology(from members: Description.MachineList) {
     let nodes = lists[.nodes]?.machines ?? []
     let countOnNodes = members.machines.count { nodes.firstIndex(ofSame: $0) != nil }
     if countOnNodes == members.machines.count {
       topology = Located(.stacked, members.span)
     } else if countOnNodes == 0 {
-      assume(.external, at: members.span)
+      let isCountOfNodes = !members.namesMachines && members.machines.count == nodes.count
+      let usesLoopback =
+        !etcdEndpoints.isEmpty
+        && etcdEndpoints.allSatisfy { EndpointURL.parse($0.value)?.isLoopback == true }
+      assume(isCountOfNodes && usesLoopback ? .stacked : .external, at: members.span)
     }
+  }
+
+  private var etcdEndpoints: [Located<String>] {
+    settings.filter { $0.flag.name == "etcd-servers" }.flatMap { $0.flag.list(in: nil) ?? [] }
   }
 
   /// Assumes stacked etcd, unless `--etcd-servers` lists remote hosts and none is a control-plane node.
@@ -155,9 +164,7 @@ extension DescribedCluster {
     // A spec's `datastore` replaces etcd.
     guard let nodes = lists[.nodes], description.spec["datastore"] == nil else { return }
 
-    let remoteEndpoints = settings.filter { $0.flag.name == "etcd-servers" }
-      .flatMap { $0.flag.list(in: nil) ?? [] }
-      .filter { EndpointURL.parse($0.value)?.isLoopback == false }
+    let remoteEndpoints = etcdEndpoints.filter { EndpointURL.parse($0.value)?.isLoopback == false }
     let listsNode = remoteEndpoints.contains { endpoint in
       nodes.machines.firstIndex(ofSame: MachineRow(address: endpoint, span: endpoint.span)) != nil
     }

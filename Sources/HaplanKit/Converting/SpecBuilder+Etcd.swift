@@ -47,6 +47,12 @@ extension SpecBuilder {
 
   /// Returns the spec's word for where the members run.
   private func topology(of etcd: EtcdCluster) -> String {
+    if etcd.topology?.value == .external, etcd.name == nil {
+      if cluster.stated.specStatesExternalEtcd { return EtcdCluster.Topology.external.rawValue }
+      // An installer's external etcd may listen on the nodes' loopback address, unlike a spec's.
+      if etcd.members.isEmpty, listsLoopbackEndpoint { return "unknown" }
+    }
+
     // A spec has at most one stacked member for each control-plane node.
     let fits =
       etcd.members.count <= cluster.controlPlaneNodes.count || !cluster.isControlPlaneComplete
@@ -55,6 +61,13 @@ extension SpecBuilder {
     case .external, .mixed: EtcdCluster.Topology.external.rawValue
     case .stacked where etcd.topology?.value == .external: EtcdCluster.Topology.external.rawValue
     case .stacked, .unknown: "unknown"
+    }
+  }
+
+  private var listsLoopbackEndpoint: Bool {
+    let servers = cluster.commonAPIServer.map { [$0] } ?? cluster.apiServers
+    return servers.flatMap(\.servers.endpoints).contains {
+      EndpointURL.parse($0.text.value)?.isLoopback == true
     }
   }
 

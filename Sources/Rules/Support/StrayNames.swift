@@ -5,6 +5,9 @@ import Syntax
 enum StrayNames {
   /// Returns a note such as "if db1 is a DNS alias, give it as the member's address".
   static func note(_ hosts: [String], owner: String) -> String {
+    if hosts.allSatisfy({ IPAddress.parse($0) != nil }) {
+      return "if a \(owner) runs on \(Words.listed(hosts, "or")), give that as its address"
+    }
     let subject = hosts.count == 1 ? "is a DNS alias, give it" : "are DNS aliases, give each"
     return "if \(Words.few(hosts)) \(subject) as the \(owner)'s address"
   }

@@ -47,12 +47,14 @@ struct EtcdServersLocalhostNoMember: Rule {
   /// Reports the loopback endpoints of API servers on nodes that run no etcd member.
   private func noLocalMemberViolations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    guard !view.serversWithStatedLists.isEmpty, cluster.etcd.isComplete,
+    // An external member is on no control-plane node, however many members there are.
+    let isExternal = cluster.stated.specStatesExternalEtcd && cluster.etcd.members.isEmpty
+    guard !view.serversWithStatedLists.isEmpty, cluster.etcd.isComplete || isExternal,
       cluster.etcd.members.allSatisfy({ $0.node != nil })
     else { return [] }
 
     // If the member list is inferred, require that the same URL reaches a member on another node.
-    let isMembershipStated = cluster.etcd.basis == .stated
+    let isPlacementStated = cluster.etcd.basis == .stated || isExternal
     let memberEndpoints = cluster.apiServers.flatMap(\.servers.endpoints).filter {
       $0.member != nil
     }
@@ -62,8 +64,8 @@ struct EtcdServersLocalhostNoMember: Rule {
     return view.serversWithStatedLists.flatMap { server -> [Violation] in
       guard let node = server.node, !etcdNodes.contains(node) else { return [] }
       return server.servers.endpoints.compactMap { endpoint in
-        guard endpoint.member == nil, endpoint.url?.isLoopback == true,
-          isMembershipStated || urlsReachingMembers.contains(endpoint.text.value)
+        guard endpoint.member == nil, !endpoint.isUnresolved, endpoint.url?.isLoopback == true,
+          isPlacementStated || urlsReachingMembers.contains(endpoint.text.value)
         else { return nil }
         return violation(endpoint, server, reason: "no member runs on that node", view)
       }
@@ -78,7 +80,7 @@ struct EtcdServersLocalhostNoMember: Rule {
       "\(Component.apiServer.program) on \(server.name) cannot reach etcd at "
         + "\(endpoint.text.value): \(reason)", at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
-    violation.basis = etcd.basis
+    violation.basis = etcd.members.isEmpty ? .stated : etcd.basis
     violation.help = "list the members' client URLs in \(view.endpointsSetting(of: server))"
     violation.failingInvocations = view.invocationsWithoutEtcd([server])
     return violation

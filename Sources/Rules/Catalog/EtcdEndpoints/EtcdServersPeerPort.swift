@@ -76,8 +76,8 @@ struct EtcdServersPeerPort: Rule {
         return true
       }
 
-      guard let node = member.node else { return false }
-      return cluster.nodes[node].addresses.contains { $0.value == url.host }
+      let nodeHosts = member.node.map { cluster.nodes[$0].hosts } ?? []
+      return HostTable([member.name] + nodeHosts).contains(url.host)
     }
   }
 

@@ -37,7 +37,28 @@ struct EtcdServersUnknownEndpoint: Rule {
     // API servers can share a list, whose endpoints are reported once.
     return unknown.uniqued(by: \.endpoint.text.span).map { server, endpoint in
       violation(endpoint, server, membersSpan: membersSpan, view)
-    }
+    } + surplusViolations(membersSpan: membersSpan, view)
+  }
+
+  /// Reports the lists that have more hosts than etcd has members, if no address shows which is wrong.
+  private func surplusViolations(membersSpan: Span, _ view: ClusterView) -> [Violation] {
+    let memberCount = view.cluster.etcd.members.count
+    return view.cluster.apiServers.compactMap { server -> Violation? in
+      let endpoints = server.servers.endpoints.filter { $0.doubt != .loadBalancer }
+      guard endpoints.count > memberCount, !view.cluster.membersHaveAddresses,
+        Self.endpoints(of: server, view).isEmpty, let span = server.servers.span
+      else { return nil }
+
+      let hosts = Set(endpoints.compactMap(\.url).filter { !$0.isLoopback }.map(\.host))
+      guard hosts.count > memberCount, memberCount > 0 else { return nil }
+
+      var violation = Violation(
+        "\(view.endpointsSetting(of: server)) lists \(hosts.count) hosts for "
+          + Words.counted(memberCount, "etcd member"), of: view.title(of: server), at: span)
+      violation.related = [.init("etcd members defined here", at: membersSpan)]
+      violation.help = "list one endpoint for each member, or correct the number of members"
+      return violation
+    }.uniqued(by: \.span)
   }
 
   /// Returns the subject that all findings on an API server's endpoint list share.
