@@ -96,7 +96,9 @@ extension ClusterFragment {
     if format == .terraform, members.isEmpty { return stated.otherDatastore != nil }
     return memberList != .partial || !members.isEmpty || topology != nil || endpointList != nil
       || stated.otherDatastore != nil || stated.managedProvider != nil
-      || flagSets.contains { $0.component == .etcd || $0.flag("etcd-servers") != nil }
+      || flagSets.contains {
+        $0.component == .etcd || $0.flag("etcd-servers").map { $0.text != "" } == true
+      }
   }
 }
 

@@ -276,15 +276,20 @@ package struct DescribedCluster {
     let groupsInFileOrder = groups.values.sorted { $0[0].flag.nameSpan < $1[0].flag.nameSpan }
     for group in groupsInFileOrder {
       let isSetInSeveralSections = Set(group.map(\.anchor)).count > 1
-      guard isSetInSeveralSections else { continue }
+      // In one component's list, the last value wins. In a shared list, each may be for another component.
+      let isShared = group[0].component == nil
+      guard isSetInSeveralSections || isShared else { continue }
 
       let values = group.compactMap { setting in
         setting.flag.text.map { Located($0, setting.flag.valueSpan) }
       }
       if let other = values.first(where: { $0.value != values[0].value }) {
+        let remedy =
+          isSetInSeveralSections
+          ? "keep one of them" : "move each under its component, `controllerManager` or `scheduler`"
         problems.append(
           InputProblem(
-            "--\(group[0].flag.name) has two different values; keep one of them", other.span,
+            "--\(group[0].flag.name) has two different values; \(remedy)", other.span,
             related: [.init("also set here", values[0].span)]))
       }
     }

@@ -157,7 +157,13 @@ extension DescriptionReader {
       guard subjects.contains(.component(.apiServer)) else { return false }
     }
 
-    guard let flag = flag(name, entry, unit: keyTerms?.unit ?? Self.unit(ending: key)) else {
+    // A blank often means "default", but --etcd-servers has none.
+    let isEmptyEndpointList = name == "etcd-servers" && isInFlagList && entry.value.isBlank
+    guard
+      let flag = isEmptyEndpointList
+        ? Flag(name, .text(""), in: entry)
+        : flag(name, entry, unit: keyTerms?.unit ?? Self.unit(ending: key))
+    else {
       return false
     }
     result.settings.append(

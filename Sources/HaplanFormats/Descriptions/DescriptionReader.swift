@@ -318,6 +318,9 @@ extension DataNode {
   /// The value of an integer, even if it is quoted.
   var number: Int? { kind == .scalar ? int() ?? Int(text) : nil }
 
+  /// Whether the value is null, an empty string or an empty collection.
+  var isBlank: Bool { kind == .scalar ? !isNonEmptyScalar : count == 0 }
+
   /// The parts of a scalar between commas and spaces.
   var listedWords: [Located<String>] {
     let all = mappedText

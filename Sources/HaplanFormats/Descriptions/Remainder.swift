@@ -42,7 +42,8 @@ package struct Remainder {
     // A key may be a statement itself: `external_etcd: true`, or a host without a value.
     let terms = KeyTerms(entry.key.text)
     let isKnownKey = terms != nil
-    if isKeyUsed, entry.value.isNull || (isKnownKey && entry.value.boolean != nil) {
+    let hasNoValue = entry.value.kind == .scalar && entry.value.isBlank
+    if isKeyUsed, hasNoValue || (isKnownKey && entry.value.boolean != nil) {
       usedCount += 1
       return
     }
@@ -56,6 +57,15 @@ package struct Remainder {
         parts.append(UnreadPart(key: entry.key, value: entry.value, context: outer))
       }
       return
+    }
+
+    // An empty list has no value to report, and the keys of a mapping of backends are names.
+    let whole = UnreadPart(key: entry.key, value: entry.value, context: outer)
+    let hasKnownKeys = entry.value.entries.contains { KeyTerms.isKnown($0.key.text) }
+    if !isPartlyUsed, whole.listsTargets,
+      entry.value.isBlank || (entry.value.kind == .mapping && !hasKnownKeys)
+    {
+      return parts.append(whole)
     }
 
     // A template is checked where an alias refers to it.

@@ -80,14 +80,25 @@ package struct UnreadPart {
     return sectionTerms.has(.kubernetes) || sectionTerms.namesClusterPart
   }
 
-  var isEmpty: Bool { value.kind == .scalar ? !value.isNonEmptyScalar : value.count == 0 }
+  /// Whether the part says nothing. An empty list of backends or etcd endpoints may mean that there are none.
+  var isEmpty: Bool { value.isBlank && !listsTargets }
+
+  /// Whether the key lists a load balancer's backends or the API servers' etcd endpoints.
+  var listsTargets: Bool {
+    if DescriptionReader.isEndpointsFlag(key.text) { return true }
+    guard let terms = KeyTerms(key.text), terms.has(.backends) else { return false }
+    return (context.terms + terms).subject == .loadBalancer
+  }
 
   /// The values below the key that are not harmless, each with the keys above it.
   var leaves: [UnreadPart] {
     let mappings = ([value] + value.children).filter { $0.kind == .mapping }
     let keyTerms = KeyTerms(key.text)
-    // The keys below a failure-domain type are names, and a typo is the cause of everything below it.
-    guard flag == nil, !mappings.isEmpty, keyTerms?.domainType == nil, spellingHint == nil else {
+    // The keys below a failure-domain type or `backends` are names, and a typo is the cause of everything
+    // below it.
+    guard flag == nil, !mappings.isEmpty, keyTerms?.domainType == nil, spellingHint == nil,
+      !listsTargets
+    else {
       return [self]
     }
 
