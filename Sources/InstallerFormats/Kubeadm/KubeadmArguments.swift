@@ -21,18 +21,18 @@ struct KubeadmArguments {
     let node = entry.value
     // List values can be read, but fixes cannot edit them.
     let hasLists = allowsListValues && node.entries.contains { $0.value.kind == .sequence }
-    var flags = read(node)
+    let flags = read(node)
     if listsArguments, node.kind == .sequence {
-      reportRepetitions(in: &flags, of: component, to: &part)
+      reportRepetitions(in: flags, of: component, to: &part)
     }
     let mappingStyle: FlagSet.Style = hasLists ? .derived : .mapping(stringsOnly: true)
     let style = node.kind == .sequence ? .nameValueList : mappingStyle
     part.add(flags, of: component, style, at: entry.key.span, format: format)
   }
 
-  /// Reports each flag that has several values of which any may win, and makes its value unknown.
+  /// Reports each flag that has several values of which any may win.
   private func reportRepetitions(
-    in flags: inout [Flag], of component: Component, to part: inout ClusterFragment
+    in flags: [Flag], of component: Component, to part: inout ClusterFragment
   ) {
     for indices in Array(flags.indices).grouped(by: { flags[$0].name }) where indices.count > 1 {
       let last = indices[indices.count - 1]
@@ -42,10 +42,7 @@ struct KubeadmArguments {
           flags[last], after: Located(earlier, flags[index].valueSpan), of: component,
           from: .extraArguments, version: part.kubernetesVersion)
       }
-      guard let repeated else { continue }
-
-      repeated.report(in: &part)
-      flags[last] = repeated.undecided
+      repeated?.report(in: &part)
     }
   }
 

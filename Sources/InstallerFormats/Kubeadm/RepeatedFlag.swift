@@ -7,8 +7,8 @@ package import Syntax
 /// the written order in 1.36, and in late patches of 1.32 through 1.35.
 package struct RepeatedFlag {
   package let conflict: Conflict
-  /// The last occurrence, with an unknown value.
-  package let undecided: Flag
+  /// The last occurrence. The rules check its value, which takes effect after a patch upgrade at the latest.
+  private let last: Flag
 
   /// Returns `nil` if the last value wins in every release that may be meant, or if the flag takes a list.
   package init?(
@@ -26,9 +26,7 @@ package struct RepeatedFlag {
       second: Located(value, last.valueSpan), changesCount: false)
     conflict.repetition = origin
     self.conflict = conflict
-    undecided = Flag(
-      name: last.name, value: .unknown("the flag is set twice"), nameSpan: last.nameSpan,
-      valueSpan: last.valueSpan, entrySpan: last.entrySpan)
+    self.last = last
   }
 
   /// Returns whether the values are all durations, all numbers or all Booleans.
@@ -44,11 +42,11 @@ package struct RepeatedFlag {
   /// Adds the conflict. The wrong leader election setting can stop a component, so it also limits the verdict.
   package func report(in part: inout ClusterFragment) {
     part.conflicts.append(conflict)
-    guard undecided.name.hasPrefix("leader-elect") else { return }
+    guard last.name.hasPrefix("leader-elect") else { return }
 
     part.missingFacts.append(
       MissingFact(
         about: "cluster", topic: .repeatedFlag,
-        message: "the value of \(conflict.fact), which is set twice", span: undecided.valueSpan))
+        message: "the value of \(conflict.fact), which is set twice", span: last.valueSpan))
   }
 }

@@ -86,12 +86,8 @@ extension KubesprayReader {
         continue
       }
       for entry in mapping.entries { facts.reportDashes(entry.key, name) }
-      var flags = mapping.entries.compactMap { argument($0.key, $0.value) }
-      for index in flags.indices {
-        guard let repeated = repetition(of: flags[index], component) else { continue }
-        repeated.report(in: &part)
-        flags[index] = repeated.undecided
-      }
+      let flags = mapping.entries.compactMap { argument($0.key, $0.value) }
+      for flag in flags { repetition(of: flag, component)?.report(in: &part) }
       if !flags.isEmpty {
         add(flags, component, .mapping(stringsOnly: false), at: variable.nameSpan)
       }
