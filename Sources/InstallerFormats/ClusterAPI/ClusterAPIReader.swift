@@ -270,7 +270,8 @@ struct ClusterAPIReader {
         "ClusterClass `\(name?.text.prefix(60) ?? "")` is not in the input, so the "
           + "control plane's configuration is unknown", name?.valueSpan ?? reader.place)
     }
-    part.kubernetesVersion = facts.fact(topology["version"], "topology.version")
+    part.kubernetesVersion = facts.fact(
+      topology["version"], "topology.version", topic: .distributionVersion)
     reader.readReplicas(plane?["replicas"], into: &part)
     reader.readRollout(spec, into: &part)
     reader.readFiles(spec, into: &part)

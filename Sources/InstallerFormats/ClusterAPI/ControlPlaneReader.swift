@@ -30,7 +30,8 @@ struct ControlPlaneReader {
       listsArguments: object.listsArguments)
     guard !hostedKinds.contains(object.kind) else {
       part.stated.managedProvider = Located(object.kind, object.place)
-      part.kubernetesVersion = facts.fact(object.spec?["version"], "version")
+      part.kubernetesVersion = facts.fact(
+        object.spec?["version"], "version", topic: .distributionVersion)
       facts.addMissingFact(
         .machines,
         "\(object.kind) is a hosted control plane, and the machines that run it are not "
@@ -40,7 +41,7 @@ struct ControlPlaneReader {
     let spec = facts.mapping(object.node["spec"], "spec")
     if object.kind == "KubeadmControlPlane" { facts.check(spec, by: .clusterAPI, at: "spec") }
     reader.readSettings(spec, into: &part)
-    part.kubernetesVersion = facts.fact(spec?["version"], "version")
+    part.kubernetesVersion = facts.fact(spec?["version"], "version", topic: .distributionVersion)
     if let version = part.kubernetesVersion {
       part.stated.versions.append(RunningVersion(.apiServer, of: reader.base, version))
     }

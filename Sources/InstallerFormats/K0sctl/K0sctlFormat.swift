@@ -132,7 +132,10 @@ struct K0sctlReader {
   }
 
   private mutating func readVersion(_ spec: DataNode) {
-    guard let text = facts.fact(spec["k0s"]?["version"], "spec.k0s.version") else { return }
+    guard
+      let text = facts.fact(
+        spec["k0s"]?["version"], "spec.k0s.version", topic: .distributionVersion)
+    else { return }
     let digits = text.value.hasPrefix("v") ? text.value.dropFirst() : text.value[...]
     // Up to 0.13, k0s versions did not follow Kubernetes versions.
     if digits.hasPrefix("1.") { part.kubernetesVersion = text }

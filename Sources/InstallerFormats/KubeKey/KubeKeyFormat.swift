@@ -56,7 +56,8 @@ struct KubeKeyConfig {
   /// Adds the settings to the inventory's fragment.
   func add(to part: inout ClusterFragment) {
     let kubernetes = facts.mapping(spec["kubernetes"], "kubernetes")
-    part.kubernetesVersion = facts.fact(kubernetes?["kube_version"], "kubernetes.kube_version")
+    part.kubernetesVersion = facts.fact(
+      kubernetes?["kube_version"], "kubernetes.kube_version", topic: .distributionVersion)
     let type = facts.fact(spec["etcd"]?["deployment_type"], "etcd.deployment_type")
     if let type, type.value == "internal" {
       // etcd runs as kubeadm static pods, regardless of the `etcd` group.

@@ -30,7 +30,8 @@ struct KubeKeyReader {
 
   private mutating func readCluster() {
     guard let spec = facts.mapping(spec, "spec") else { return }
-    part.kubernetesVersion = facts.fact(spec["kubernetes"]?["version"], "kubernetes.version")
+    part.kubernetesVersion = facts.fact(
+      spec["kubernetes"]?["version"], "kubernetes.version", topic: .distributionVersion)
     let items = facts.items(spec["hosts"], "spec.hosts") ?? []
     for (index, item) in items.enumerated() { readHost(item, "spec.hosts[\(index)]") }
     guard let groups = facts.mapping(spec["roleGroups"], "spec.roleGroups"), !items.isEmpty else {

@@ -44,7 +44,8 @@ struct KubeOneReader {
 
   private mutating func read() {
     part.name = facts.fact(root["name"], "name")
-    part.kubernetesVersion = facts.fact(root["versions"]?["kubernetes"], "versions.kubernetes")
+    part.kubernetesVersion = facts.fact(
+      root["versions"]?["kubernetes"], "versions.kubernetes", topic: .distributionVersion)
     part.setStacked(at: part.anchor)
     readHosts()
     readEndpoint()

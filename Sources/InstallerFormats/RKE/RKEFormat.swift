@@ -52,7 +52,8 @@ struct RKEReader {
 
   private mutating func read(_ nodes: (key: DataNode, value: DataNode)) {
     part.name = facts.fact(root["cluster_name"], "cluster_name")
-    part.kubernetesVersion = facts.fact(root["kubernetes_version"], "kubernetes_version")
+    part.kubernetesVersion = facts.fact(
+      root["kubernetes_version"], "kubernetes_version", topic: .distributionVersion)
     var list = HostList(field: "nodes")
     for (index, node) in nodes.value.items.enumerated() {
       if let entry = readNode(node, "nodes[\(index)]") { list.append(entry) }

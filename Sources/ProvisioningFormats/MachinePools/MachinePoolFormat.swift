@@ -65,7 +65,8 @@ struct MachinePoolReader {
     else { return nil }
     var reader = Self(at: pool.key.span, facts)
     reader.part.name = facts.label(root["cluster_name"], "cluster_name")
-    reader.part.kubernetesVersion = facts.fact(root["k3s_version"], "k3s_version")
+    reader.part.kubernetesVersion = facts.fact(
+      root["k3s_version"], "k3s_version", topic: .distributionVersion)
     reader.readHetzner(masters, root)
     return [reader.part]
   }
@@ -166,7 +167,8 @@ struct MachinePoolReader {
       $0["kind"]?.text == "Cluster"
     }
     part.name = facts.label(cluster?["name"], "name")
-    part.kubernetesVersion = facts.fact(cluster?["kubernetes"]?["version"], "kubernetes.version")
+    part.kubernetesVersion = facts.fact(
+      cluster?["kubernetes"]?["version"], "kubernetes.version", topic: .distributionVersion)
     return true
   }
 }

@@ -63,7 +63,7 @@ struct KubesprayReader {
     readHostLists()
     if groups.tool == .kubespray {
       // The default depends on the kubespray release, which is unknown.
-      part.kubernetesVersion = fact("kube_version")
+      part.kubernetesVersion = fact("kube_version", topic: .distributionVersion)
       part.stated.installer = .kubespray
       readAPIEndpoint()
       readFlags()

@@ -27,9 +27,9 @@ extension KubesprayReader {
   }
 
   /// Returns the value of a cluster-wide variable, and records a missing fact if it is unresolved.
-  mutating func fact(_ name: String) -> Located<String>? {
+  mutating func fact(_ name: String, topic: MissingFact.Topic? = nil) -> Located<String>? {
     guard let text = clusterVariable(name)?.text else { return nil }
-    return resolvedValue(text, name)
+    return resolvedValue(text, name, topic: topic)
   }
 
   /// Returns a cluster-wide variable as seen by the first control-plane host.
@@ -37,13 +37,16 @@ extension KubesprayReader {
     (controlPlane.first ?? etcd.first).flatMap { variable(name, of: $0.value) }
   }
 
-  mutating func resolvedValue(_ written: Located<String>, _ name: String) -> Located<String>? {
+  mutating func resolvedValue(
+    _ written: Located<String>, _ name: String, topic: MissingFact.Topic? = nil
+  ) -> Located<String>? {
     guard let text = substituted(written, for: controlPlane.first?.value ?? "") else {
-      facts.addMissingFact(name, "Ansible evaluates \(name) at run time", written.span)
+      facts.addMissingFact(
+        name, "Ansible evaluates \(name) at run time", written.span, topic: topic)
       return nil
     }
     if facts.isUnknown(text) {
-      facts.addMissingFact(name, "\(name) is an unresolved placeholder", text.span)
+      facts.addMissingFact(name, "\(name) is an unresolved placeholder", text.span, topic: topic)
       return nil
     }
     return text
