@@ -184,12 +184,16 @@ package final class Assessment {
   /// Returns a service's single points of failure by class and name, or `nil` if it is not known to
   /// be up.
   package func singlePointsOfFailure(of service: Service) -> [Element]? {
-    guard status(of: service) == .works, case .when(let formula)? = model.failing[service] else {
-      return nil
-    }
+    status(of: service) == .works ? certainSinglePoints(of: service) : nil
+  }
+
+  /// Returns the elements whose loss alone takes a service down, whatever is unknown. If its status is
+  /// unknown, there may be others. A service that is down has none.
+  package func certainSinglePoints(of service: Service) -> [Element] {
+    if status(of: service) == .down { return [] }
     if let known = singlePoints[service] { return known }
 
-    let causes = model.formulas.singlePointsOfFailure(of: formula)
+    let causes = model.formulas.singlePointsOfFailure(of: model.downCondition(of: service))
     let points = causes.isEmpty ? [] : model.classes.flatMap { $0.elements(of: causes) }
     singlePoints[service] = points
     return points

@@ -112,6 +112,7 @@ struct Simulator {
 
   /// Whether clients can reach the API, or `nil` if it is unknown which load balancer they use.
   var isEndpointUp: Bool? {
+    guard (0..<sketch.masters).contains(where: serves) else { return false }
     if case .machine(let index) = sketch.endpoint {
       // If no node or controller uses the endpoint, the cluster's own clients reach any API server.
       let isExternal =
@@ -135,12 +136,11 @@ struct Simulator {
   }
 
   private func elects(_ className: String, usesEndpoint: Bool) -> Bool? {
-    if usesEndpoint && isEndpointUp == nil { return nil }
-    return (0..<sketch.masters).contains { index in
-      guard isUp(machine: index) else { return false }
-      if hasFailed(className, sketch.machines[index].name) { return false }
-      return usesEndpoint ? isEndpointUp == true : serves(index)
+    let running = (0..<sketch.masters).filter {
+      isUp(machine: $0) && !hasFailed(className, sketch.machines[$0].name)
     }
+    if running.isEmpty { return false }
+    return usesEndpoint ? isEndpointUp : running.contains(where: serves)
   }
 
   /// Whether each service is up, in service order; `nil` means unknown.
@@ -152,7 +152,7 @@ struct Simulator {
       elects("scheduler", usesEndpoint: sketch.schedulersUseEndpoint),
       elects("controller-manager", usesEndpoint: sketch.managersUseEndpoint),
     ]
-    if parts.contains(false) { return known(parts) + [false] }
+    if parts.contains(false) { return parts + [false] }
     return parts + [parts.contains { $0 == nil } ? nil : true]
   }
 
@@ -176,10 +176,5 @@ struct Simulator {
       false, true, true, sketch.schedulersUseEndpoint, sketch.managersUseEndpoint, true,
     ]
     return zip(services, needsVIP).map { $0 == true && $1 && mayKeepVIP ? nil : $0 }
-  }
-
-  /// Without quorum every service is down, regardless of other unknowns.
-  private func known(_ parts: [Bool?]) -> [Bool?] {
-    parts[0] == false ? parts.map { $0 ?? false } : parts
   }
 }

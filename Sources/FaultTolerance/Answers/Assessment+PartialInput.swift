@@ -20,12 +20,14 @@ extension Assessment {
       && !cluster.hasSupposed && !cluster.etcd.members.isEmpty
   }
 
-  /// Returns elements that these failures can take down, and whose loss stops the service whatever
-  /// the missing facts are; `nil` if none are found. For example, if cp1 is a single point of
-  /// failure, `1 zone` is not survived: cp1 is in some zone, even if no file names it.
-  func certainOutage(within failures: [Requirements.Failures], service: Service) -> [Element]? {
-    func witness(_ failures: [Requirements.Failures], _ service: Service) -> [Element]? {
-      if case .fails(let witness) = survives(failures, service: service) { witness } else { nil }
+  /// Returns an outage that these failures can cause wherever the machines and the etcd members are; `nil`
+  /// if none is found. For example, if cp1 is a single point of failure, `1 zone` is not survived: cp1 is
+  /// in some zone, even if no file names it.
+  func outageInAnyPlacement(within failures: [Requirements.Failures], service: Service)
+    -> [Element]?
+  {
+    func witness(_ losses: Requirements.Failures, _ service: Service) -> [Element]? {
+      if case .fails(let witness) = survives([losses], service: service) { witness } else { nil }
     }
 
     // Any failure that can hit the only server is an outage.
@@ -34,30 +36,11 @@ extension Assessment {
       return isLost ? [Element(.machine, server.name)] : nil
     }
 
-    // Only quorum can be checked. Wherever the members run, each lost machine or zone can cost one.
-    if isEtcdOnly {
-      let members = failures.losses(of: .etcdMember, through: [.machine, .node, .etcdMember])
-      return witness(failures, .etcdQuorum) ?? witness([members], .etcdQuorum)
-    }
-
-    // Losing a zone or rack is at least as bad as losing one machine in it.
-    if failures.contains(where: \.failureClass.containsEveryMachine) {
-      let machines = failures.losses(of: .machine, through: [.machine])
-      if let outage = witness([machines], service) { return outage }
-    }
-
-    // With a known node count, two outages remain certain. The first is the loss of every
-    // control-plane node, because all services but etcd need an API server.
-    guard [.stated, .assumed].contains(cluster.controlPlaneBasis) else { return nil }
-    let nodes = cluster.controlPlaneNodes
-    let lostNodes = failures.losses(of: .machine, through: [.machine, .node]).count
-    if service != .etcdQuorum, !nodes.isEmpty, nodes.count <= lostNodes {
-      return nodes.map { Element(.machine, $0.name) }
-    }
-
-    // The second is the loss of quorum, which every service needs. But if no file states the member
-    // count, there may be more members than were found.
-    return cluster.etcd.basis == .seen ? nil : witness(failures, .etcdQuorum)
+    // A lost zone or rack can cost any one machine, and a lost machine any one member.
+    return witness(failures.losses(of: .machine, through: [.machine]), service)
+      ?? witness(failures.losses(of: .node, through: [.machine, .node]), service)
+      ?? witness(
+        failures.losses(of: .etcdMember, through: [.machine, .node, .etcdMember]), .etcdQuorum)
   }
 }
 

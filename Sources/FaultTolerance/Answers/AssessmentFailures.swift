@@ -20,17 +20,15 @@ extension Assessment {
   /// Returns whether a service survives every combination of these simultaneous failures. A witness
   /// has minimal size, and follows the order of `failures`.
   package func survives(_ failures: [Requirements.Failures], service: Service) -> Survival {
-    switch status(of: service) {
-    case .down: return .fails(witness: [])
-    case .unknown(let reason): return .unknown(reason)
-    case .works: break
-    }
+    let status = status(of: service)
+    if status == .down { return .fails(witness: []) }
 
     // An outage among the known elements is certain, even if other facts are missing.
     guard let witness = witness(failures, service, in: model) else {
-      return .unknown(Self.budgetReason)
+      return .unknown(status.reason ?? Self.budgetReason)
     }
     if !witness.isEmpty { return .fails(witness: witness) }
+    if let reason = status.reason { return .unknown(reason) }
 
     for failure in failures {
       if let reason = unknownReason(of: service, against: failure.failureClass) {
@@ -98,13 +96,12 @@ extension Assessment {
     return !cluster.isEndpointExternal && model.knownBalancersLost != .never
   }
 
-  /// Returns a smallest set of failures that takes the service down. The result is empty if there
-  /// is none, and `nil` if the search exceeds the budget.
+  /// Returns a smallest set of failures that certainly takes the service down. The result is empty if
+  /// there is none, and `nil` if the search exceeds the budget.
   private func witness(
     _ failures: [Requirements.Failures], _ service: Service, in model: SystemModel
   ) -> [Element]? {
-    guard case .when(let formula)? = model.failing[service] else { return nil }
-    return witness(failures, causing: formula, in: model)
+    witness(failures, causing: model.downCondition(of: service), in: model)
   }
 
   /// Returns a smallest set of failures that makes a formula true. The result is empty if there is none,

@@ -86,10 +86,14 @@ extension Assessment {
   /// Returns a service's tolerance for failures among some elements of one class, or `nil` if the
   /// service is down or its status is unknown.
   package func figures(of service: Service, among elements: [Element]) -> ToleranceRow.Figures? {
-    guard status(of: service) == .works, let failureClass = elements.first?.failureClass,
-      case .when(let formula)? = model.failing[service],
+    status(of: service) == .works ? bestCaseFigures(of: service, among: elements) : nil
+  }
+
+  /// Returns the same figures even if the service's status is unknown. They then prove only its outages.
+  func bestCaseFigures(of service: Service, among elements: [Element]) -> ToleranceRow.Figures? {
+    guard status(of: service) != .down, let failureClass = elements.first?.failureClass,
       let answer = classTolerance(
-        to: formula, failing: elements.compactMap { eventsByElement[$0] }),
+        to: model.downCondition(of: service), failing: elements.compactMap { eventsByElement[$0] }),
       uncountableReason(of: service, against: failureClass, answer) == nil
     else { return nil }
 

@@ -113,7 +113,7 @@ extension Assessment {
   package var missingClientAccessFact: MissingFact? {
     switch model.clientPath {
     case .server: return nil
-    case .unknown(let reason): return gap(.clientAccess, reason, at: cluster.endpoint?.span)
+    case .unknown(let reason, _): return gap(.clientAccess, reason, at: cluster.endpoint?.span)
     // `.open` means that the list of load balancers may be incomplete.
     case .open where foundBalancersSuffice: return nil
     case .open where entryPoint.kind == .nodeLocal:

@@ -171,9 +171,10 @@ extension Assessment {
     ofSurviving failures: [Requirements.Failures], service: Service, at span: Span,
     kind: (Survival) -> RequirementOutcome.Kind
   ) -> RequirementOutcome {
-    // Even if a fact is missing, the known ones may be enough to prove an outage.
     var survival = survives(failures, service: service)
-    if case .unknown = survival, let witness = certainOutage(within: failures, service: service) {
+    if case .unknown = survival,
+      let witness = outageInAnyPlacement(within: failures, service: service)
+    {
       survival = .fails(witness: witness)
     }
 

@@ -10,12 +10,15 @@ enum ClientPath {
   case server(Int)
   /// Clients can use any of these load balancers, given by index.
   case balancers([Int])
-  /// The load balancer that clients use is unknown, for the given reason.
-  case unknown(String)
+  /// The path is unknown, for the given reason. If `through` has load balancers, clients need one of them.
+  case unknown(String, through: [Int] = [])
 
   init(of cluster: Cluster) {
     self.init(ignoringCertificatesOf: cluster)
-    if let reason = aliasDoubt(in: cluster) ?? tlsDoubt(in: cluster) { self = .unknown(reason) }
+    if let reason = aliasDoubt(in: cluster) ?? tlsDoubt(in: cluster) {
+      let balancers: [Int] = if case .balancers(let used) = self { used } else { [] }
+      self = .unknown(reason, through: balancers)
+    }
     guard case .open(let servers) = self else { return }
     let rejected = cluster.serversRejectedByClients
     if !rejected.isEmpty { self = .open(servers.filter { !rejected.contains($0) }) }

@@ -9,8 +9,9 @@ final class SystemModel {
   enum Failing {
     /// The service is down when this formula is true.
     case when(Formula)
-    /// The condition is unknown, for the given reason.
-    case unknown(String)
+    /// The condition is unknown, for the given reason. `bestCase` is the condition if every missing fact
+    /// turns out well. The service is certainly down when it is true, but not known to be up otherwise.
+    case unknown(String, bestCase: Formula)
   }
 
   let cluster: Cluster
@@ -44,7 +45,7 @@ final class SystemModel {
   private(set) var balancersDown: [Formula] = []
   /// The condition under which each load balancer's machine is down, which releases its VIP.
   private(set) var balancerHostsDown: [Formula] = []
-  /// The condition under which each API server is down, apart from a loss of quorum.
+  /// The condition under which each API server is certainly down, apart from a loss of quorum.
   private(set) var serversDown: [Formula] = []
   /// The elements that have no failure domain, keyed by level.
   private(set) var unplaced: [String: [(element: Element, span: Span)]] = [:]
@@ -205,18 +206,26 @@ final class SystemModel {
   }
 
   private func buildServers() {
-    let members = cluster.etcd.members
     serversDown = zip(cluster.apiServers, inventory.apiServers).map { server, event in
       guard cluster.starts(server.invocation) else { return .always }
-      let voters = server.servers.members.filter {
-        members.indices.contains($0) && !members[$0].isLearner
-      }
       return formulas.any(of: [
         failed(event), down(node: server.node),
         lacksDependency(.apiServer, name: server.name, node: server.node),
-        cluster.datastoreName == nil ? formulas.all(of: voters.map { membersDown[0][$0] }) : .never,
+        noMemberCondition(server),
       ])
     }
+  }
+
+  /// Returns the condition that an API server reaches no voting member. At best, an unknown list has every
+  /// member, and an etcd of unknown size has one that stays up.
+  private func noMemberCondition(_ server: APIServer) -> Formula {
+    guard cluster.datastoreName == nil, cluster.etcd.isComplete else { return .never }
+
+    let members = cluster.etcd.members
+    let listed =
+      server.servers.unknownReason == nil ? server.servers.members : Array(members.indices)
+    let voters = listed.filter { members.indices.contains($0) && !members[$0].isLearner }
+    return formulas.all(of: voters.map { membersDown[0][$0] })
   }
 
   /// Returns the condition that no instance is both up and able to reach an API server.
@@ -292,20 +301,22 @@ final class SystemModel {
 
   /// Returns the status of a service, given the evaluated formulas.
   func status(of service: Service, in states: FormulaStates) -> ServiceStatus {
-    if case .when(let formula)? = failing[service] { return states.holds(formula) ? .down : .works }
-    return certainParts(of: service).contains(where: states.holds)
-      ? .down : .unknown(unknownReason(of: service))
+    if states.holds(downCondition(of: service)) { return .down }
+    if case .when? = failing[service] { return .works }
+    return .unknown(unknownReason(of: service))
   }
 
-  /// Returns the condition under which `status` is `.down`.
+  /// Returns the condition under which a service is certainly down, whatever is unknown.
   func downCondition(of service: Service) -> Formula {
-    if case .when(let formula)? = failing[service] { return formula }
-    return formulas.any(of: certainParts(of: service))
+    switch failing[service] {
+    case .when(let formula), .unknown(_, bestCase: let formula): formula
+    case nil: .never
+    }
   }
 
   /// Returns the reason why a service has no known failure condition.
   func unknownReason(of service: Service) -> String {
-    if case .unknown(let reason)? = failing[service] { return reason }
+    if case .unknown(let reason, _)? = failing[service] { return reason }
     return "the failure conditions of this service are unknown"
   }
 
@@ -323,13 +334,5 @@ final class SystemModel {
   /// The conditions under which it is unknown whether clients reach the API, each with its reason.
   var clientPathDoubts: [(when: Formula, reason: String)] {
     [(vipMayStay, Self.vipMayStayReason), (knownBalancersLost, Self.balancersLostReason)]
-  }
-
-  /// Returns the conditions under which a service of unknown status is certain to be down: etcd has
-  /// lost quorum, or the service is the whole control plane and another service is down.
-  private func certainParts(of service: Service) -> [Formula] {
-    (service == .controlPlane ? includedServices : [.etcdQuorum]).compactMap {
-      if case .when(let formula)? = failing[$0] { formula } else { nil }
-    }
   }
 }

@@ -11,13 +11,13 @@ extension SystemModel {
       cluster.stated.otherDatastore == nil
         ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
     }
-    set(.etcdQuorum, unknown: ownStore ?? missingEtcdFact, quorum)
+    set(.etcdQuorum, unknown: ownStore ?? missingEtcdFact, store: quorum, access: .never)
     let missingServingFact = missingServingFact
     leaseUnreachable = unreachableLease()
     let endpointDown = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
     set(
       .apiWrite, unknown: missingServingFact ?? missingFact(of: clientPath),
-      formulas.any(of: [store, endpointDown]))
+      store: store, access: endpointDown)
     if case .balancers(let known)? = clientPath.knownWorkingBalancers(of: cluster) {
       knownBalancersLost = unreachableCondition(.balancers(known))
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
@@ -26,34 +26,38 @@ extension SystemModel {
     let path = ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? endpointDown
     let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
     let leaseStore = formulas.any(of: [store] + leases)
+    let missingLeaseFact =
+      missingServingFact ?? missingMemberCount(ofOverrides: cluster.leaseOverrides)
     set(
-      .nodeHeartbeats, unknown: missingServingFact ?? missingFact(of: kubeletClientPath),
-      formulas.any(of: [leaseStore, path]))
+      .nodeHeartbeats, unknown: missingLeaseFact ?? missingFact(of: kubeletClientPath),
+      store: leaseStore, access: path)
     let schedulers = allStoppedCondition(
       cluster.schedulers, inventory.schedulers, endpointDown: endpointDown)
     set(
-      .scheduling, unknown: missingServingFact ?? missingFact(of: cluster.schedulers),
-      formulas.any(of: [leaseStore, schedulers]))
+      .scheduling, unknown: missingLeaseFact ?? missingFact(of: cluster.schedulers),
+      store: leaseStore, access: schedulers)
     let managers = allStoppedCondition(
       cluster.controllerManagers, inventory.controllerManagers, endpointDown: endpointDown)
     set(
-      .reconciliation, unknown: missingServingFact ?? missingFact(of: cluster.controllerManagers),
-      formulas.any(of: [leaseStore, managers]))
+      .reconciliation, unknown: missingLeaseFact ?? missingFact(of: cluster.controllerManagers),
+      store: leaseStore, access: managers)
     setControlPlane()
     noteMachineGaps()
   }
 
-  /// Returns the condition that too few voting members are up.
+  /// Returns the condition that too few voting members are up. At best, an etcd of unknown size has enough.
   private func lostQuorum(of position: Int) -> Formula {
     if position == 0, cluster.datastoreName != nil { return .never }
     let etcd = cluster.etcdClusters[position]
+    guard etcd.isComplete else { return .never }
+
     let voters = etcd.members.indices.filter { !etcd.members[$0].isLearner }
     let down = voters.map { membersDown[position][$0] }
     return formulas.atLeast(down.count - cluster.membersNeeded(in: etcd) + 1, of: down)
   }
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
-  /// quorum.
+  /// quorum. At best, an unknown path reaches every API server.
   func unreachableCondition(_ path: ClientPath) -> Formula {
     switch path {
     case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
@@ -61,7 +65,10 @@ extension SystemModel {
     case .balancers(let balancers):
       return formulas.any(
         of: [noRouteCondition(balancers)] + strandedVIPConditions(among: balancers))
-    case .unknown: return .always
+    case .unknown(_, through: let balancers):
+      let noBalancer =
+        balancers.isEmpty ? .never : formulas.all(of: balancers.map { balancersDown[$0] })
+      return formulas.any(of: [noBalancer, formulas.all(of: serversDown)])
     }
   }
 
@@ -166,25 +173,29 @@ extension SystemModel {
     ])
   }
 
-  private func set(_ service: Service, unknown reason: String?, _ formula: Formula) {
-    let formula = formulas.any(of: [formula, lacksDependency(service)])
-    failing[service] = reason.map { .unknown($0) } ?? .when(formula)
+  /// Records a service's failure condition, which is its best case if there is a `reason`. `store` is the
+  /// loss of its etcd clusters, and `access` the loss of the components that it needs on the nodes.
+  private func set(_ service: Service, unknown reason: String?, store: Formula, access: Formula) {
+    let own = formulas.any(of: [formulas.any(of: [store, access]), lacksDependency(service)])
+    guard let reason else {
+      failing[service] = .when(own)
+      return
+    }
+
+    // If the number of nodes is unknown, one that is not in the input may keep the service up.
+    let areNodesKnown = cluster.isControlPlaneComplete && service != .etcdQuorum
+    let bestCase = formulas.any(of: [areNodesKnown ? own : store, downCondition(of: .etcdQuorum)])
+    failing[service] = .unknown(reason, bestCase: bestCase)
   }
 
   private func setControlPlane() {
-    var parts: [Formula] = []
-    for service in includedServices {
-      let isOther = cluster.datastoreName != nil && cluster.stated.otherDatastore != nil
-      if service == .etcdQuorum, isOther { continue }
-      switch failing[service] {
-      case .when(let formula): parts.append(formula)
-      case .unknown(let reason):
-        failing[.controlPlane] = .unknown(reason)
-        return
-      case nil: break
-      }
+    let hasOtherDatastore = cluster.datastoreName != nil && cluster.stated.otherDatastore != nil
+    let parts = includedServices.filter { $0 != .etcdQuorum || !hasOtherDatastore }
+    let formula = formulas.any(of: parts.map(downCondition))
+    let reason = parts.firstResult { service -> String? in
+      if case .unknown(let reason, _)? = failing[service] { reason } else { nil }
     }
-    failing[.controlPlane] = .when(formulas.any(of: parts))
+    failing[.controlPlane] = reason.map { .unknown($0, bestCase: formula) } ?? .when(formula)
   }
 
   private var missingEtcdFact: String? {
@@ -195,16 +206,19 @@ extension SystemModel {
   /// The missing fact that makes the API servers' failure condition unknown, if there is one.
   private var missingServingFact: String? {
     if let missingEtcdFact { return missingEtcdFact }
-    for index in requiredOverrides where !cluster.overrides[index].isComplete {
-      return "no file gives the number of members in \(cluster.overrides[index].title)"
-    }
+    if let missingCount = missingMemberCount(ofOverrides: requiredOverrides) { return missingCount }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
     guard cluster.datastoreName == nil else { return nil }
     return cluster.apiServers.firstResult(\.unknownEndpointsMessage)
   }
 
+  private func missingMemberCount(ofOverrides indices: [Int]) -> String? {
+    let uncounted = indices.map { cluster.overrides[$0] }.first { !$0.isComplete }
+    return uncounted.map { "no file gives the number of members in \($0.title)" }
+  }
+
   private func missingFact(of path: ClientPath) -> String? {
-    if case .unknown(let reason) = path { reason } else { nil }
+    if case .unknown(let reason, _) = path { reason } else { nil }
   }
 
   private func missingFact(of electors: [ControllerInstance]) -> String? {

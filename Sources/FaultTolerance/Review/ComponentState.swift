@@ -128,7 +128,7 @@ extension ScenarioState {
     requiredEtcdClusters(of: .apiWrite).allSatisfy { position in
       position == 0
         ? status(of: .etcdQuorum) != .down
-        : !cluster.etcdClusters[position].isComplete || hasQuorum(of: position)
+        : !hasLostQuorum(of: position)
     }
   }
 

@@ -93,10 +93,14 @@ extension Assessment {
     if elements.isEmpty { return nil }
 
     let known =
-      figures(of: .controlPlane, among: elements) ?? figures(of: .etcdQuorum, among: elements)
+      bestCaseFigures(of: .controlPlane, among: elements)
     let cut = known?.weakestCut
     let mayLoseBalancers = count > provenBalancerTolerance(against: kind)
     var effect = effect(witness: cut.flatMap { $0.count <= count ? $0 : nil }) { service in
+      guard status(of: service).reason == nil else {
+        return MatrixOutcome(
+          bestCaseFigures(of: service, among: elements), after: count, isInDoubt: true)
+      }
       let row = kind.failureClass.flatMap { tolerance(of: service, against: $0) }
       return MatrixOutcome(
         kind.failureClass == nil ? figures(of: service, among: elements) : row?.figures,
@@ -142,17 +146,10 @@ extension Assessment {
   /// Returns the effect with these outcomes. `witness` is one of many scenarios that cause an outage, so
   /// only its main cause is kept.
   private func effect(witness: [Element]?, _ outcome: (Service) -> MatrixOutcome) -> FailureEffect {
-    var outcomes = Dictionary(
+    let outcomes = Dictionary(
       uniqueKeysWithValues: (FailureEffect.services + [.etcdQuorum]).map {
         ($0, excludedServices.contains($0) ? .down : outcome($0))
       })
-
-    // Every service needs etcd's quorum, even if its other failure conditions are unknown.
-    if workingServices.contains(.etcdQuorum), let quorum = outcomes[.etcdQuorum],
-      quorum.needsHighlight
-    {
-      outcomes = outcomes.mapValues { $0 == .unknown ? quorum : $0 }
-    }
 
     let working = workingServices.compactMap { outcomes[$0] }
     let result: FailureEffect.Result =

@@ -3,9 +3,14 @@ internal import Syntax
 
 extension FailureList {
   /// The rows for a design review: the single failures in brief, then the most failures of each kind that are
-  /// survived and the fewest that are not. It is empty unless the control plane is known to be up.
+  /// survived and the fewest that are not. It is empty unless the control plane is known to be up, or a single
+  /// failure is certain to take it down.
   package var reviewed: [Row] {
-    guard !isDown, assessment.status(of: .controlPlane) == .works else { return [] }
+    let hasKnownResult =
+      assessment.status(of: .controlPlane) == .works
+      || singles.contains { $0.effect.result == .down }
+    guard !isDown, hasKnownResult else { return [] }
+
     let cluster = assessment.cluster
     let types = cluster.levelsWidestFirst.map(FailureClass.domain) + [.machine]
     let links = cluster.spansSites ? assessment.reviewedLinks : []
@@ -14,7 +19,10 @@ extension FailureList {
     }
 
     // Without the config of a VIP's holder, such a row would say nothing about this design.
-    let crashes = harmfulComponents.filter { $0.effect.causes != [.vipMayStay] }
+    let isStatusKnown = assessment.status(of: .controlPlane) == .works
+    let crashes = harmfulComponents.filter {
+      isStatusKnown ? $0.effect.causes != [.vipMayStay] : $0.effect.result == .down
+    }
     let single = types.flatMap(summary) + crashes + rows(links.map { .link($0, $1) })
     let isUrgent = assessment.isSinglePointOfFailure
     return single.filter(isUrgent) + single.filter { !isUrgent($0) } + multiples
@@ -84,10 +92,13 @@ extension FailureList {
   /// Returns the fewest failures of a kind that can cause an outage. A single point of failure has its own
   /// row, so the result is then the fewest that always do, unless that takes them all.
   private func fatalCount(of kind: ReviewGroup.Kind) -> Int? {
-    guard let figures = figures(of: kind), let cut = figures.weakestCut else { return nil }
+    let elements = assessment.elements(ofKind: kind)
+    guard let figures = assessment.bestCaseFigures(of: .controlPlane, among: elements),
+      let cut = figures.weakestCut
+    else { return nil }
     if cut.count > 1 { return cut.count }
     let certain = figures.bestCase + 1
-    return certain > 1 && certain < assessment.elements(ofKind: kind).count ? certain : nil
+    return certain > 1 && certain < elements.count ? certain : nil
   }
 
   /// Returns the most failures of a kind that are proven to be survived.

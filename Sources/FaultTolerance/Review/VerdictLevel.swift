@@ -19,7 +19,7 @@ extension Assessment {
     guard cluster.isControlPlaneComplete || cluster.etcd.isComplete else { return .open }
     switch status(of: .controlPlane) {
     case .down: return .fatal
-    case .unknown: return .open
+    case .unknown: return hasSinglePointDespiteDoubt ? .fatal : .open
     case .works: break
     }
 
@@ -37,6 +37,15 @@ extension Assessment {
     return isProven ? .sound : .open
   }
 
+  /// Whether the control plane's status is unknown, but a machine or a failure domain is certain to be a
+  /// single point of failure. If the topology itself is missing, the verdict is about a typical one instead.
+  package var hasSinglePointDespiteDoubt: Bool {
+    guard cluster.isControlPlaneComplete, !cluster.hasSupposed,
+      status(of: .controlPlane).reason != nil
+    else { return false }
+    return !SinglePoints(self).machines.isEmpty || cluster.levels.contains(where: hasFatalDomain)
+  }
+
   /// Whether failure domains matter to the owner, but the tolerance for the main type is not proven.
   private var isDomainToleranceOpen: Bool {
     guard let level = cluster.mainLevel else { return cluster.mentionsFailureDomains }
@@ -46,9 +55,13 @@ extension Assessment {
   /// Returns whether a failure domain of this type is a single point of failure that its owner has not
   /// accepted. The only domain of a secondary type is trivially one, so it does not count.
   package func hasFatalDomain(at level: String) -> Bool {
-    guard let row = tolerance(of: .controlPlane, against: .domain(level)),
-      row.tolerance.hasSinglePointOfFailure
-    else { return false }
+    guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { return false }
+
+    let isFatal =
+      status(of: .controlPlane) == .works
+      ? row.tolerance.hasSinglePointOfFailure
+      : certainSinglePoints(of: .controlPlane).contains { $0.failureClass == .domain(level) }
+    guard isFatal else { return false }
 
     let isTrivial = level != cluster.mainLevel && row.total <= 1
     return !isTrivial && !acceptsSingleDomain(at: level)

@@ -20,7 +20,7 @@ extension ScenarioState {
       case .works: upExplanation(service)
       case .down: downExplanation(service)
       }
-    let hasEtcd = status.reason == nil && cluster.datastoreName == nil
+    let hasEtcd = status.reason == nil && cluster.datastoreName == nil && cluster.etcd.isComplete
     return Outcome(
       service: service, status: status, reasons: reasons,
       votersUp: hasEtcd ? votersUp(of: 0).count : nil)
@@ -74,7 +74,7 @@ extension ScenarioState {
 
   private func downExplanation(_ service: Service) -> [Outcome.Reason] {
     if service == .controlPlane { return downServicesExplanation }
-    if let lost = requiredEtcdClusters(of: service).first(where: { !hasQuorum(of: $0) }) {
+    if let lost = requiredEtcdClusters(of: service).first(where: hasLostQuorum) {
       return [quorum(of: [lost], isNamed: true)]
     }
     return switch service {
@@ -100,6 +100,9 @@ extension ScenarioState {
     guard !serving.isEmpty, let obstacle = obstacle(on: path) else {
       return [.cause(noServerExplanation)]
     }
+    // If a fact is missing, the remaining API servers are not known to be up.
+    guard case .when? = model.failing[.apiWrite] else { return [.cause(obstacle)] }
+
     let healthy = serving.map { cluster.apiServers[$0].name }
     let servers = "\(names(healthy)) \(healthy.count == 1 ? "is" : "are") up but unreachable"
     return [.cause(obstacle), .cause(servers)]
@@ -116,7 +119,8 @@ extension ScenarioState {
         "clients reject the certificate on \(names(serving.map { cluster.apiServers[$0].name }))"
     }
     switch path {
-    case .unknown: return nil
+    case .unknown(_, through: let balancers):
+      return balancers.isEmpty ? nil : noBalancerExplanation(balancers)
     case .open(let known):
       let list = names(known.map { cluster.apiServers[$0].name })
       return "the known load balancers route only to \(list)"

@@ -5,7 +5,7 @@ internal import Reliability
 struct ScenarioState {
   let model: SystemModel
   let states: FormulaStates
-  /// The indices of the API servers that can serve, provided that etcd has quorum.
+  /// The indices of the API servers that are not known to be down, provided that etcd has quorum.
   let serving: [Int]
   let failed: Set<Int>
 
@@ -53,6 +53,11 @@ struct ScenarioState {
   func hasQuorum(of position: Int) -> Bool {
     if position == 0, cluster.datastoreName != nil { return true }
     return votersUp(of: position).count >= cluster.etcdClusters[position].quorum
+  }
+
+  /// Returns whether an etcd cluster is certain to lack quorum, which takes the number of its members.
+  func hasLostQuorum(of position: Int) -> Bool {
+    cluster.etcdClusters[position].isComplete && !hasQuorum(of: position)
   }
 
   /// Returns the positions of the etcd clusters whose quorum a service needs.

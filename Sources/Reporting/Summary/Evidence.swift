@@ -27,6 +27,11 @@ struct Evidence {
       return
     }
     addCountsAndTimings()
+    if assessment.hasSinglePointDespiteDoubt,
+      let reason = assessment.status(of: .controlPlane).reason
+    {
+      unknown.append(.otherFailures(reason: reason))
+    }
     addUnresolvedInputs()
     if let release = cluster.uncoveredRelease, cluster.flagSets.contains(where: { !$0.isBuiltIn }) {
       unknown.append(.flags(release: release.name, covered: release.covered))

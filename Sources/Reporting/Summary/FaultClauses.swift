@@ -39,6 +39,18 @@ struct FaultClauses {
     return "\(clause), and so \(auxiliary) \(Words.few(domains, limit: Self.maxNames))"
   }
 
+  /// Returns the whole claim for a control plane of which only some single points of failure are known.
+  func certainSinglePoints(isConditional: Bool) -> String {
+    guard points.machines.isEmpty else {
+      return (isConditional ? "" : "not highly available: ")
+        + singlePoints(isConditional: isConditional)
+    }
+
+    let domains = points.independentDomains.grouped(by: \.failureClass).map(phrase)
+    return
+      "losing \(Words.listed(domains, "or")) \(isConditional ? "would take" : "takes") the control plane down"
+  }
+
   /// Returns the words that follow a claim of survival, such as `, but not of zone a or rack r1`.
   /// `crash` is the phrase for a process crash that is not survived either.
   func exceptions(crash: String?) -> String {

@@ -44,7 +44,10 @@ struct Headline {
       if let gap = cluster.missingFacts(on: .hiddenControlPlane).first { return .hidden(gap) }
     }
     if assessment.isEtcdOnly { return .etcdOutcome }
-    return componentsFailingOnEveryNode.map { .willNotStart($0) } ?? .missingTopology
+    if let programs = componentsFailingOnEveryNode { return .willNotStart(programs) }
+
+    let isDown = cluster.isControlPlaneComplete && assessment.status(of: .controlPlane) == .down
+    return isDown ? .outcome : .missingTopology
   }
 
   /// The cause of the outage that the input shows, if it shows one.
@@ -142,6 +145,7 @@ struct Headline {
   func isReason(_ gap: MissingFact) -> Bool {
     switch claim {
     case .hidden(let reportedGap): return reportedGap.message == gap.message
+    case .outcome where assessment.hasSinglePointDespiteDoubt: return false
     case .outcome:
       let status = assessment.status(of: .controlPlane)
       let row = assessment.tolerance(of: .controlPlane, against: .machine)
@@ -222,6 +226,8 @@ struct Headline {
   private func outcome(isConditional: Bool = false) -> String {
     switch assessment.status(of: .controlPlane) {
     case .down: return "\(isConditional ? "it would be " : "")down: \(outageCause)"
+    case .unknown where assessment.hasSinglePointDespiteDoubt:
+      return FaultClauses(assessment).certainSinglePoints(isConditional: isConditional)
     case .unknown(let reason): return "fault tolerance unknown: \(reason)"
     case .works: break
     }

@@ -51,7 +51,9 @@ struct NextSteps {
   private mutating func askMissingFacts() {
     // Once a machine is known to be a single point of failure, more facts rarely change the
     // verdict. If only a failure domain is one, they may still show that a machine is one too.
-    if assessment.standing != .fatal || assessment.survivesAnyMachine {
+    if assessment.standing != .fatal || assessment.survivesAnyMachine
+      || assessment.hasSinglePointDespiteDoubt
+    {
       askCounts()
       askClientAccess()
       askPlacement()

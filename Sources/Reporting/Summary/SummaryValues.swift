@@ -10,6 +10,8 @@ package enum Unknown: Hashable, Sendable {
   case nodeCount
   /// Whether a real cluster has the outage that the input shows.
   case outage
+  /// The result of any failure besides the single points of failure in the headline.
+  case otherFailures(reason: String)
   /// A reader could not resolve a fact.
   case input(MissingFact)
   /// The number of further facts that readers could not resolve.

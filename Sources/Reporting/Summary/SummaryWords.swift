@@ -7,6 +7,7 @@ extension Unknown {
     switch self {
     case .apiServers: return "the API servers (only etcd's config was found)"
     case .nodeCount: return "the number of control-plane nodes"
+    case .otherFailures(let reason): return "the result of other failures, because \(reason)"
     case .outage: return "whether a cluster runs from exactly these files"
     case .input(let gap): return gap.message
     case .moreInputs(let count): return "\(count) more; see `haplan table`"

@@ -49,7 +49,7 @@ struct SinglePointOfFailure: Rule {
     }
 
     // Webhooks and certificates have rules of their own for the outages that they cause.
-    let points = (assessment.singlePointsOfFailure(of: .controlPlane) ?? []).filter { point in
+    let points = assessment.certainSinglePoints(of: .controlPlane).filter { point in
       !assessment.dependencies(stopping: .controlPlane, afterFailing: [point])
         .contains { $0.kind == .webhook || $0.kind == .certificate }
     }

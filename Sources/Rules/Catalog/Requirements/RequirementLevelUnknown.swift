@@ -28,7 +28,7 @@ struct RequirementLevelUnknown: Rule {
           "requirements: {survive: [1 zone, ⟦1 zonne⟧]}")),
       .bad(
         ExampleCluster.spec(
-          "controlPlane: {count: 3}", "etcd: stacked",
+          "controlPlane: {count: 5}", "etcd: stacked",
           "requirements: {duringMaintenance: ⟦{rack: 1}⟧}")),
       .bad(
         ExampleCluster.spec(

@@ -71,10 +71,10 @@ struct RequirementUnmet: Rule {
     guard case .survive(let entry, _) = outcome.kind, !outcome.witness.isEmpty else { return [] }
 
     let classes = entry.failures.map(\.failureClass)
-    let single = assessment.singlePointsOfFailure(of: entry.service)?.filter {
+    let single = assessment.certainSinglePoints(of: entry.service).filter {
       classes.contains($0.failureClass)
     }
-    return ((single ?? []) + outcome.witness).filter {
+    return (single + outcome.witness).filter {
       assessment.cluster.levels.contains($0.failureClass.name)
     }
     .map(\.name).uniqued
