@@ -109,17 +109,48 @@ extension ClusterBuilder {
       etcd: etcd, machines: machines, targets: memberTargets, hasEndpoints: !lists.isEmpty)
     let apiServers = doubtingUnseenEtcdServers(of: buildAPIServers(commands, matcher), etcd)
 
-    let endpointNode = endpoint.flatMap {
-      self.endpointNode($0.value) ?? unaddressedEndpointNode($0)
-    }
     let endpointAddress = resolving(endpoint)
     let balancers = buildBalancers(
       apiServers: apiServers, members: etcd.members, endpoint: endpointAddress)
+    let endpointNode = endpoint.flatMap { endpoint in
+      self.endpointNode(endpoint.value)
+        ?? node(sharingHostWith: endpoint, balancers: balancers, servers: apiServers, etcd: etcd)
+        ?? unaddressedEndpointNode(endpoint)
+    }
 
     return MergedComponents(
       etcd: etcd, overrides: overrides, commands: commands, matcher: matcher,
       apiServers: apiServers, endpointNode: endpointNode, endpointAddress: endpointAddress,
       balancers: balancers)
+  }
+
+  /// Returns the control-plane node whose backend or etcd member has the endpoint's host. Which node that is
+  /// may be a guess, but clients depend on a single one in any case.
+  private mutating func node(
+    sharingHostWith endpoint: Located<String>, balancers: [LoadBalancer], servers: [APIServer],
+    etcd: EtcdCluster
+  ) -> Int? {
+    let host = HostName.addressKey(endpoint.value)
+    guard !HostName.isLoopback(host), !machines.balancerHosts.isStated(host),
+      !Placeholder.isUnknown(host)
+    else { return nil }
+
+    let backend = balancers.flatMap(\.listedBackends).first {
+      HostName.addressKey($0.fact.host) == host
+    }
+    // A lone etcd endpoint may be the VIP itself.
+    let addressed = etcd.members.filter { !$0.clientURLs.isEmpty }
+    let members = addressed.filter { member in
+      member.clientURLs.contains { HostName.addressKey($0.value) == host }
+    }
+    let memberNode = addressed.count > 1 && members.count == 1 ? members[0].node : nil
+
+    guard let index = backend?.apiServer.flatMap({ servers[$0].node }) ?? memberNode,
+      nodes[index].isControlPlane
+    else { return nil }
+
+    guesses.append(Located(.sameMachines([host], listed: [nodes[index].name]), endpoint.span))
+    return index
   }
 
   fileprivate mutating func recordAssumptions(about components: MergedComponents) {

@@ -96,9 +96,10 @@ extension Cluster {
     }
   }
 
-  /// Returns the reason why a backend's address does not reach its API server, if there is one.
+  /// Returns the reason why a backend's address does not reach its API server, if there is one. If the
+  /// backend `isInferred`, its host may instead be another proxy that does listen there.
   public func blockedListener(of backend: Backend) -> BlockedListener? {
-    guard let server = backend.apiServer, !backend.isInferred, hasKnownListener(server),
+    guard let server = backend.apiServer, hasKnownListener(server),
       let target = HostPort.parse(backend.text.value), let port = target.port
     else { return nil }
     return blockedListener(of: server, at: target.host, port)

@@ -98,6 +98,13 @@ extension EvidenceGap {
     self.init(reach: .topology, reason: doubt.reason, step: doubt.step, span: doubt.span)
   }
 
+  fileprivate init(_ doubt: BackendDoubt) {
+    self.init(
+      reach: .clientAccess,
+      reason: "no file shows which API servers are behind \(Words.few(doubt.hosts))",
+      step: "use the nodes' own names or addresses as the backends", span: doubt.span)
+  }
+
   /// Creates the gap that a missing fact leaves, or returns `nil` if the lack cannot make the
   /// cluster look better than it is.
   init?(_ fact: MissingFact, in cluster: Cluster) {
@@ -196,6 +203,7 @@ extension Assessment {
   var evidenceGaps: [EvidenceGap] {
     var gaps = placeholderGaps
     gaps += entryPoint.balancers.compactMap { EvidenceGap(missingProxyOf: $0, in: cluster) }
+    gaps += cluster.backendDoubts.map { EvidenceGap($0) }
     if let source = cluster.stated.countSource, let gap = EvidenceGap(source, in: cluster) {
       gaps.append(gap)
     }

@@ -15,9 +15,10 @@ enum ClientPath {
 
   init(of cluster: Cluster) {
     self.init(ignoringCertificatesOf: cluster)
-    if let reason = aliasDoubt(in: cluster) ?? tlsDoubt(in: cluster) {
+    if let reason = backendDoubt(in: cluster) ?? tlsDoubt(in: cluster) {
       let balancers: [Int] = if case .balancers(let used) = self { used } else { [] }
-      self = .unknown(reason, through: balancers)
+      let areAllListed = cluster.stated.balancersStatedAt != nil
+      self = .unknown(reason, through: areAllListed ? balancers : [])
     }
     guard case .open(let servers) = self else { return }
     let rejected = cluster.serversRejectedByClients
@@ -71,18 +72,26 @@ enum ClientPath {
     self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)
   }
 
-  /// Returns why the path is unknown, if it depends on whether a backend's stray name is a DNS alias. It does
-  /// not if the other backends reach more API servers than etcd can lose members.
-  private func aliasDoubt(in cluster: Cluster) -> String? {
+  /// Returns why the path is unknown, if it depends on whether a backend is a DNS alias or another proxy. It
+  /// does not if the other backends reach more API servers than etcd can lose members.
+  private func backendDoubt(in cluster: Cluster) -> String? {
     if case .server = self { return nil }
-    return cluster.balancers.firstResult { balancer in
-      guard let stray = balancer.listedBackends.first(where: { $0.isStrayName && $0.isStray })
-      else { return nil }
 
-      let reached = Set(balancer.listedBackends.compactMap(\.apiServer)).count
+    func doubt(about backend: Backend) -> String? {
+      if backend.isStrayName, backend.isStray {
+        return "backend \(backend.fact.host) matches no control-plane node, but may be a DNS alias"
+      }
+      guard backend.isInferred, cluster.blockedListener(of: backend) != nil else { return nil }
+      return "no API server listens on backend \(backend.text.value), but it may be another proxy"
+    }
+
+    return cluster.balancers.firstResult { balancer in
+      guard let reason = balancer.listedBackends.firstResult(doubt) else { return nil }
+
+      let others = balancer.listedBackends.filter { doubt(about: $0) == nil }
+      let reached = Set(others.compactMap(\.apiServer)).count
       let isEnough = reached > max(1, cluster.etcd.tolerance) || reached == cluster.apiServers.count
-      return isEnough
-        ? nil : "backend \(stray.fact.host) matches no control-plane node, but may be a DNS alias"
+      return isEnough ? nil : reason
     }
   }
 

@@ -138,7 +138,9 @@ package struct SpecBuilder {
     map.add("endpoint", cluster.sharedEndpoint?.text ?? cluster.endpoint?.value)
     map.add("runBy", cluster.stated.managedProvider?.value)
     let nodes = cluster.nodes.filter(\.isControlPlane)
-    if !nodes.isEmpty || cluster.isControlPlaneComplete {
+    if keepsNodeCount {
+      map.add("count", .number("\(nodes.count)"))
+    } else if !nodes.isEmpty || cluster.isControlPlaneComplete {
       map.addEvenIfEmpty("nodes", .list(nodes.map(node)))
     }
     if Set(policies).count == 1, let policy = policies[0] {
@@ -154,6 +156,20 @@ package struct SpecBuilder {
       map.add(key, settings.value)
     }
     return map.value
+  }
+
+  /// Whether the nodes stay a count: they have nothing but made-up names, and the backends have real ones.
+  private var keepsNodeCount: Bool {
+    let nodes = cluster.controlPlaneNodes
+    let backends = cluster.balancers.flatMap(\.listedBackends)
+    guard cluster.controlPlaneBasis == .stated, nodes.allSatisfy(\.isUnnamed),
+      backends.contains(where: { !$0.isAddress && !nodes.map(\.name).contains($0.fact.host) })
+    else { return false }
+
+    return nodes.enumerated().allSatisfy { index, own in
+      guard case .object(let keys) = node(own) else { return false }
+      return keys.count == 1 && own.name == "master-\(index + 1)"
+    }
   }
 
   private func node(_ node: Node) -> JSONValue {
@@ -242,13 +258,13 @@ package struct SpecBuilder {
     if balancer.usesBGP { map.add("bgp", .boolean(true)) }
     map.add("domains", domains(balancer.domains))
     if let backends = backends(of: balancer) {
-      map.addEvenIfEmpty("backends", .texts(backends.map(backend)))
+      map.addEvenIfEmpty("backends", .texts(backends.map { backend($0, of: balancer) }))
     }
     return map.value
   }
 
   /// Returns the backends that clients can reach, or `nil` for all API servers. The others are
-  /// omitted, because a spec cannot express why they are unreachable.
+  /// omitted from a proxy's config, because a spec cannot express why they are unreachable.
   private func backends(of balancer: LoadBalancer) -> [Backend]? {
     // A load balancer that fails to start routes to no backend.
     if balancer.kubeVIP?.isRefused == true || balancer.mismatch != nil { return [] }
@@ -257,18 +273,29 @@ package struct SpecBuilder {
     guard case .stated(let backends, _) = balancer.backends else {
       return reached.isEmpty && !cluster.apiServers.isEmpty ? [] : nil
     }
-    return backends.filter { $0.apiServer.map(reached.contains) ?? !$0.fact.isDisabled }
+    if balancer.format == .haplan { return backends }
+
+    return backends.filter { backend in
+      let mayBeProxy = backend.isInferred && cluster.blockedListener(of: backend) != nil
+      guard let server = backend.apiServer, !mayBeProxy else { return !backend.fact.isDisabled }
+      return reached.contains(server)
+    }
   }
 
   /// Returns a backend's address, or its node's name if the load balancer refers to it only by a
   /// label.
-  private func backend(_ backend: Backend) -> String {
+  private func backend(_ backend: Backend, of balancer: LoadBalancer) -> String {
     let text = backend.text.value
     let parsed = HostPort.parse(text)
     guard let server = backend.apiServer, let index = cluster.apiServers[server].node else {
       return text
     }
     let node = cluster.nodes[index]
+    // A host name would contradict the name that this spec makes up for its node.
+    let contradictsName = !backend.isAddress && node.isUnnamed && !keepsNodeCount
+    let isAsWritten = backend.isInferred || (balancer.format == .haplan && !text.isEmpty)
+    if isAsWritten, !contradictsName { return text }
+
     let known = [node.name] + node.addresses.map(\.value)
     guard !known.contains(parsed?.host ?? text) else { return text }
     return parsed?.port.map { "\(node.name):\($0)" } ?? node.name

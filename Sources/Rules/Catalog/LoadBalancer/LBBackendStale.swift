@@ -38,6 +38,36 @@ struct LBBackendStale: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
+    staleViolations(in: view)
+      + view.cluster.balancers.compactMap { doubtViolation(of: $0, view.cluster) }
+  }
+
+  /// Reports backends that may be stale, although no address proves it.
+  private func doubtViolation(of balancer: LoadBalancer, _ cluster: Cluster) -> Violation? {
+    guard let doubt = cluster.backendDoubt(of: balancer) else { return nil }
+
+    let hosts = Words.few(doubt.hosts)
+    let servers = Words.counted(cluster.apiServers.count, "API server")
+    let fault =
+      switch doubt.kind {
+      case .otherNames:
+        "routes to \(hosts), which \(doubt.hosts.count == 1 ? "matches" : "match") no control-plane node"
+      case .singleName: "routes only to \(hosts), which may not lead to all \(servers)"
+      case .surplus(let count): "lists \(count) backends for \(servers)"
+      }
+
+    var violation = Violation("\(cluster.title(of: balancer)) \(fault)", at: doubt.span)
+    violation.related =
+      cluster.controlPlaneStatedAt.map { [.init("the control-plane nodes", at: $0)] } ?? []
+    violation.subject = balancer.name
+    violation.help = "list each control-plane node once in the backends"
+    if case .otherNames = doubt.kind {
+      violation.notes = [StrayNames.note(doubt.hosts, owner: "node")]
+    }
+    return violation
+  }
+
+  private func staleViolations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     let isKnown =
       cluster.controlPlaneNodes.allSatisfy { $0.address != nil }

@@ -5,6 +5,8 @@ struct LBOutOfReach: Rule {
   private static let unknownHolderGrade = Grade.warning.only(
     "if no known machine serves the endpoint")
   private static let closed = Grade.warning.only("if only some backends are wrong")
+  private static let unknownBackendGrade = Grade.warning.only(
+    "if the backends may be other proxies")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
   private static let offPath = Grade.warning.only(
@@ -12,7 +14,7 @@ struct LBOutOfReach: Rule {
 
   static let about = RuleMetadata(
     name: "lb-out-of-reach", category: .loadBalancer,
-    grades: [.error, unknownHolderGrade, closed, offPath, shut],
+    grades: [.error, unknownHolderGrade, closed, unknownBackendGrade, offPath, shut],
     summary: "A load balancer listens on, or routes to, the wrong address or port.",
     rationale: """
       Clients connect to the address and port in controlPlaneEndpoint. A load balancer receives none of \
@@ -189,9 +191,10 @@ struct LBOutOfReach: Rule {
     return groups.compactMap { same in
       let (balancer, backend, listener) = same[0]
       guard let server = backend.apiServer else { return nil }
+      let isGuess = same.contains { _, backend, _ in backend.isInferred }
+      let node = isGuess ? "" : " on \(cluster.apiServers[server].name)"
       var violation = Violation(
-        "\(balancer.name) routes to \(backend.text.value), but kube-apiserver on "
-          + "\(cluster.apiServers[server].name) listens "
+        "\(balancer.name) routes to \(backend.text.value), but kube-apiserver\(node) listens "
           + (listener.address.map { "only on \($0)" } ?? "on port \(listener.port)"),
         at: backend.text.span)
       violation.label = "connection refused"
@@ -202,6 +205,10 @@ struct LBOutOfReach: Rule {
         .filter { !$0.fact.isDisabled && $0.apiServer != nil }
       let isSome = shut.count < all.count
       if isSome { violation.grade = Self.closed }
+      if isGuess {
+        violation.grade = Self.unknownBackendGrade
+        violation.label = "connection refused, unless this is another proxy"
+      }
       // If all backends use the same port, the API server is the one to change.
       let isOdd = isSome && Set(all.map { HostPort.parse($0.text.value)?.port }).count == 1
       violation.help =
@@ -218,7 +225,7 @@ struct LBOutOfReach: Rule {
       }
       if isSome, !isOdd, listener.address == nil, places.count == same.count {
         violation.setFix(
-          "change the backend port to \(listener.port)", safety: .safe,
+          "change the backend port to \(listener.port)", safety: isGuess ? .unsafe : .safe,
           places.uniqued.map { .replaceText($0, String(listener.port)) })
       }
       return violation
