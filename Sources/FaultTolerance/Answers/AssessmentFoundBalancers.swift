@@ -62,6 +62,12 @@ extension Assessment {
     return tolerance == Int.max ? nil : tolerance
   }
 
+  /// Whether the crash of one proxy cuts clients off, unless there is a load balancer that was not found.
+  /// A crash that `check` reports only as a note does not count.
+  package var mayStrandVIP: Bool {
+    hasOpenListOfBalancers && foundBalancerTolerance == 0 && rules?.onlyNotesCrash(self) != true
+  }
+
   /// Returns whether two versions of a cluster both have a list of load balancers that may be
   /// incomplete, and those found now survive at least as many failures as before.
   ///

@@ -36,6 +36,8 @@ package enum NextStep: Hashable, Sendable {
   case growSingleNode(CommandInput)
   /// Give the zones of load balancers that a spec only counts. `zones` are those of the other machines.
   case placeBalancers([String], zones: [String], spec: String)
+  /// Give the number of external etcd members in a spec or a description.
+  case countMembers(spec: String)
   /// Make a change that no finding asks for.
   case change(String)
   case editStarterSpec

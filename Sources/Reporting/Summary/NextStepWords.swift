@@ -50,6 +50,8 @@ extension NextStep {
       return
         "in \(spec), replace the `count` of the load balancers with their number in each zone, "
         + "as in `zones: {\(counts.isEmpty ? "ZONE: N" : counts)}`"
+    case .countMembers(let spec):
+      return "in \(spec), set `etcd` to `{topology: external, count: N}`"
     case .change(let text): return text
     case .editStarterSpec: return "edit the spec to match your control plane"
     case .declare(let settings, let entry) where usesDraft:

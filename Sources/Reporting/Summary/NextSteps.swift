@@ -188,7 +188,15 @@ struct NextSteps {
     guard steps.isEmpty, settings.isEmpty, cluster.isControlPlaneComplete,
       (assessment.onceStarted ?? assessment).machineTolerance == nil
     else { return }
-    if !cluster.etcd.isComplete, cluster.datastoreName == nil { ask(for: cluster.memberListing) }
+    guard !cluster.etcd.isComplete, cluster.datastoreName == nil else { return }
+
+    // A design has no running etcd to list its members.
+    let lacksOnlyCount = cluster.stated.specStatesExternalEtcd && cluster.etcd.members.isEmpty
+    if lacksOnlyCount, cluster.formats == [.haplan], let specPath {
+      steps.append(.countMembers(spec: specPath))
+    } else {
+      ask(for: cluster.memberListing)
+    }
   }
 
   /// Asks for the number of control-plane nodes. The user can add a node list to the input, set
@@ -263,6 +271,7 @@ struct NextSteps {
   private var needsBalancers: Bool {
     if cluster.stated.declaration?.coversBalancers == true { return false }
     if willNeedBalancers || evidence.unknown.contains(where: \.isAboutClientAccess) { return true }
+    if assessment.mayStrandVIP { return true }
 
     let assumesSharedAddress = evidence.assumed.contains {
       if case .sharedAddress = $0 { true } else { false }

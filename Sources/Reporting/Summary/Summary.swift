@@ -216,7 +216,7 @@ extension Assessment {
 
     // A cluster whose client path is unknown may still have a single point of failure there.
     let isUnproven =
-      !claim.includesClientAccess || cluster.stated.isStarter
+      !claim.includesClientAccess || cluster.stated.isStarter || mayStrandVIP
       || cluster.stated.unreadKeys.contains { $0.concern != nil }
       || requirements.contains { $0.status == .notProven }
     return isUnproven ? .open : .sound

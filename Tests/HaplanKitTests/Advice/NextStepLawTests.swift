@@ -166,6 +166,7 @@ import Testing
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
+    case .countMembers: return cluster.etcd.isComplete
     case .placeBalancers: return Assessment(cluster).unplaced(at: "zone").isEmpty
     case .evaluate, .collect, .repair, .change: return false
     }

@@ -54,6 +54,12 @@ struct StepTaker {
     case .placeMachines(let names, let level, let spec):
       guard let spec else { return false }
       editCluster(in: spec) { [self] in placing(names, at: level, in: $0) }
+    case .countMembers(let spec):
+      editCluster(in: spec) { document in
+        let etcd = YAMLTree.documents("etcd: {topology: external, count: 3}")[0]
+        guard document["spec"] != nil else { return document.merging(etcd) }
+        return document.merging(.mapping([("spec", etcd)]), sections: ["spec"])
+      }
     case .placeBalancers(let names, _, let spec):
       editCluster(in: spec) { [self] in placing(names, at: "zone", in: $0) }
     // This command changes no input, and `PrintedCommandLawTests` runs it. The step beside it must settle the count.
