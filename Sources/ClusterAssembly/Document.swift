@@ -40,6 +40,8 @@ package struct Document: Sendable {
   var isMachineGuessed = false
   /// Whether a spec's `sources` entry says which machine the file configures.
   var isMachineDeclared = false
+  /// Whether other files show that the directory of this kubeadm config is a node's.
+  var isInNodeDirectory = false
   /// Whether a file nearby describes etcd, and may or may not belong to the document's cluster.
   var hasEtcdNearby = false
   /// The fragment's missing facts, and those found during assembly.

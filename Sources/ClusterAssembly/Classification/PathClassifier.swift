@@ -231,6 +231,15 @@ package enum PathClassifier {
     "rke2", "k3s",
   ]
 
+  /// Returns whether a directory has a name such as `master1` or `k8s-control-plane-2`.
+  static func isNumberedNode(_ name: String) -> Bool {
+    let words = name.inLowercase.split { !$0.isLetter }
+    let nouns: [Substring?] = [
+      "master", "cp", "controller", "controlplane", "plane", "node", "server",
+    ]
+    return name.last?.isNumber == true && nouns.contains(words.last)
+  }
+
   /// Whether a directory is named after a part of a machine or a step (`04-etcd`), not a machine.
   static func isNodeSubdirectory(_ name: String) -> Bool {
     nodeSubdirectories.contains(name) || name.hasSuffix(".d")

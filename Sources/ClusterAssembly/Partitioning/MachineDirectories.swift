@@ -136,7 +136,9 @@ struct MachineDirectories {
     guard document.part.format == .kubeadm else { return (document.directory, nil) }
     let machine = machineDirectory(of: document)
     let isNamedAfterNode = document.part.nodes.map(\.name) == [PathName.base(machine.path)]
-    guard machine.isTree || isNamedAfterNode else { return (document.directory, nil) }
+    guard machine.isTree || isNamedAfterNode || document.isInNodeDirectory else {
+      return (document.directory, nil)
+    }
     let isAlone = machine.path == document.root || machine.path == "."
     return (isAlone ? machine.path : PathName.directory(of: machine.path) ?? ".", machine.path)
   }

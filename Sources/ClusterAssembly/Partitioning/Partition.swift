@@ -21,7 +21,7 @@ struct Partition {
         in: all, missingFrom: guides.others + guides.pages.joined(), .repeatedPage
       ) { _ in first[0].path }
     }
-    var documents = guides.others
+    var documents = guides.others.markingNodeDirectories
     let references = References(documents)
     let hasNodeFiles = documents.contains { !$0.part.isWhole }
     var scanned: [Document] = []

@@ -76,7 +76,7 @@ struct SourceFiles {
     let selection = SourceSelection(scanning: documents, in: root)
     exclusions += selection.exclusions
 
-    let scanned = selection.kept
+    let scanned = selection.kept.markingNodeDirectories
     let wholes = scanned.filter {
       $0.part.isWhole && MachineDirectories.home(of: $0).machine == nil
     }
