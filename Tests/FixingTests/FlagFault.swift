@@ -127,7 +127,7 @@ struct FlagFault: Sendable {
       .remove("apiserver-count", "3"), .remove("endpoint-reconciler-type", "master-count"),
       .keep("profiling", "false")),
     FlagFault(
-      "apiserver-count-mismatch", .apiServer, .safe, needs: .nodes,
+      "apiserver-count-mismatch", .apiServer, .unsafe, needs: .nodes,
       .set("endpoint-reconciler-type", "master-count", to: "lease"),
       .keep("apiserver-count", "2")),
     FlagFault(

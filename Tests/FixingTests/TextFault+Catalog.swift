@@ -35,7 +35,7 @@ extension TextFault {
 
   private static let haproxy = [
     TextFault(
-      "lb-backend-missing", .safe, in: "lb-1/haproxy.cfg", beside: ["cluster.yaml": masters],
+      "lb-backend-missing", .unsafe, in: "lb-1/haproxy.cfg", beside: ["cluster.yaml": masters],
       proxy + """
 
            server m1 10.0.0.1:6443 check
@@ -84,7 +84,7 @@ extension TextFault {
         +  server m2 10.0.0.2:6443 check check-ssl verify none
         """),
     TextFault(
-      "lb-health-check-wrong-path", .safe, in: "haproxy.cfg",
+      "lb-health-check-wrong-path", .unsafe, in: "haproxy.cfg",
       proxy + """
 
         -  option httpchk GET /livez
@@ -167,7 +167,7 @@ extension TextFault {
 
   private static let nginx = [
     TextFault(
-      "lb-backend-missing", .safe, in: "lb-1/nginx.conf", beside: ["cluster.yaml": masters],
+      "lb-backend-missing", .unsafe, in: "lb-1/nginx.conf", beside: ["cluster.yaml": masters],
       stream(
         """
                  server 10.0.0.1:6443 max_fails=3 fail_timeout=30s;
@@ -257,7 +257,7 @@ extension TextFault {
       instance("   virtual_router_id 51\n   priority 100").replacing(
         "   interval 2", with: "-  interval 20\n+  interval 2")),
     TextFault(
-      "lb-backend-missing", .safe, in: "lb-1/keepalived.conf", beside: ["cluster.yaml": masters],
+      "lb-backend-missing", .unsafe, in: "lb-1/keepalived.conf", beside: ["cluster.yaml": masters],
       virtualServer(
         ["10.0.0.1", "10.0.0.2"].map { realServer($0, " ") }.joined(separator: "\n")
           + "\n" + realServer("10.0.0.3", "+"))),

@@ -7,7 +7,7 @@ extension TextFault {
 
   static let others = [
     TextFault(
-      "lb-backend-missing", .safe, in: "cluster.yaml",
+      "lb-backend-missing", .unsafe, in: "cluster.yaml",
       spec(
         """
            loadBalancers:
@@ -18,7 +18,7 @@ extension TextFault {
            workers: {count: 2}
         """)),
     TextFault(
-      "lb-backend-missing", .safe, in: "cluster.yaml",
+      "lb-backend-missing", .unsafe, in: "cluster.yaml",
       spec(
         """
            loadBalancers:

@@ -17,9 +17,10 @@ package enum Change: Hashable, Sendable {
 package struct Fix: Hashable, Sendable {
   /// The conditions under which a fix is applied automatically.
   package enum Safety: String, Hashable, Sendable, CaseIterable {
-    /// Preserves the author's intent; applied by `--fix`.
+    /// Discards no setting or comment that the author may rely on, and cannot break what works. `--fix`
+    /// applies it.
     case safe
-    /// Probably right; applied by `--unsafe-fixes`.
+    /// Probably right, but not safe in that sense. `--unsafe-fixes` applies it.
     case unsafe
     /// Needs a value or a decision from the user; never applied.
     case suggestion

@@ -30,7 +30,8 @@ struct LoadBalancerCheck {
 
   /// Returns whether all backends serve /readyz to anonymous clients.
   func canProbeReadyz(_ cluster: Cluster) -> Bool {
-    backends.isEmpty
+    if cluster.predatesReadyz { return false }
+    return backends.isEmpty
       ? cluster.anonymousAccess() == .open
       : backends.allSatisfy { cluster.anonymousAccess(of: $0) == .open }
   }
@@ -138,5 +139,12 @@ extension [LoadBalancerCheck] {
   /// Returns one change for each load balancer, derived from its first check.
   func changes(_ change: (LoadBalancerCheck) -> BalancerChange) -> [Change] {
     uniqued(by: \.balancer).map { .changeBalancer($0.balancer, change($0)) }
+  }
+}
+
+extension Cluster {
+  /// Whether the API servers are older than 1.16, which added /readyz.
+  var predatesReadyz: Bool {
+    version.map { $0 < KubernetesVersion(major: 1, minor: 16, patch: nil) } ?? false
   }
 }

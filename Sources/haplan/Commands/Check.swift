@@ -96,7 +96,7 @@ struct Check: ClusterCommand {
   var fix = false
 
   @ArgumentParser.Flag(
-    help: "With --fix or --diff, include fixes that change behavior, such as valid timeouts.")
+    help: "With --fix or --diff, include fixes that may discard a setting or break what works.")
   var unsafeFixes = false
 
   @ArgumentParser.Flag(help: "Print the changes that --fix would make, without writing files.")

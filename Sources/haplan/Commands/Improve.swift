@@ -52,7 +52,8 @@ struct Improve: ClusterCommand {
   @ArgumentParser.Flag(help: "Apply the fixes of check --fix, and change the topology.")
   var write = false
 
-  @ArgumentParser.Flag(help: "With --write or --diff, include fixes that change behavior.")
+  @ArgumentParser.Flag(
+    help: "With --write or --diff, include fixes that may discard a setting or break what works.")
   var unsafeFixes = false
 
   @OptionGroup(title: InputOptions.title) var input: InputOptions

@@ -69,7 +69,7 @@ import Testing
     let text = Self.head + "  option httpchk GET /healthz\n" + Self.api + Self.check + stats
     try directory.write("haproxy.cfg", text)
     let result = try Haplan.run(
-      ["check", "--profile", "prod", "--fix", "haproxy.cfg"], cwd: directory.url)
+      ["check", "--profile", "prod", "--fix", "--unsafe-fixes", "haproxy.cfg"], cwd: directory.url)
     #expect(result.status == 0)
     #expect(
       try directory.read("haproxy.cfg")

@@ -15,6 +15,7 @@ struct APIServerCountMismatch: Rule {
       "pkg/controlplane/reconcilers/mastercount.go", "kubernetes/kubernetes#22609, #56477",
     ],
     supersedes: ["apiserver-count-deprecated"],
+    fixRisk: "it changes how the API servers publish their addresses",
     examples: [
       .bad(
         ExampleText.apiServer("endpoint-reconciler-type: master-count", "apiserver-count: ⟦2⟧"),
@@ -89,7 +90,7 @@ struct APIServerCountMismatch: Rule {
     let flag = APIServerCount.reconcilerFlag
     let sets = counters.compactMap { $0.server.invocation.flag(flag)?.flagSet }
     violation.setFix(
-      "use the lease reconciler", safety: .safe,
+      "use the lease reconciler", safety: .unsafe,
       sets.uniqued.map {
         .setFlag(flagSet: $0, name: flag, value: APIServerCount.defaultReconciler)
       })

@@ -197,10 +197,8 @@ struct FlagUnknown: Rule {
             "move the flag to \(owners)", safety: stated.tableBasedFixSafety, relocationChanges)
         }
       } else if !others.isEmpty {
-        violation.help = "remove the flag; it belongs to \(owners)"
-        violation.setFix(
-          "remove --\(stated.name)", safety: stated.tableBasedFixSafety,
-          stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
+        // A misread command looks just like this, so no fix deletes the flag.
+        violation.help = "move the flag to \(owners), where it belongs, or remove it"
       }
       return violation
     }

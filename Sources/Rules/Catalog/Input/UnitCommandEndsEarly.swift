@@ -16,6 +16,7 @@ struct UnitCommandEndsEarly: Rule {
       """,
     sources: ["systemd.syntax(7): line continuation"],
     stopsComponent: true,
+    fixRisk: "it deletes the comment at the end of the line",
     examples: [
       .bad(unit(#"⟦\ ⟧"#), file: "kube-scheduler.service", fixed: unit(#"\"#)),
       .bad(
@@ -57,7 +58,9 @@ struct UnitCommandEndsEarly: Rule {
         return Change.replaceText(
           mark.span, Self.lacksBackslash(mark) ? mark.text + #" \"# : #"\"#)
       }
-      violation.setFix("fix the line continuations", safety: .safe, changes)
+      let dropsComment = marks.contains { Self.trailingComment(before: $0, view) != nil }
+      violation.setFix(
+        "fix the line continuations", safety: dropsComment ? .unsafe : .safe, changes)
       return violation
     }
   }

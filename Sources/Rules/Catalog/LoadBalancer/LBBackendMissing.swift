@@ -19,6 +19,7 @@ struct LBBackendMissing: Rule {
     ],
     supersedes: ["lb-backend-stale"],
     outages: [.otherMachine],
+    fixRisk: "the API server may have been left out on purpose",
     examples: [
       .bad(
         balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\"]", marked: true),
@@ -223,8 +224,12 @@ struct LBBackendMissing: Rule {
     }
     guard new.count == missing.count else { return nil }
     let names = Words.listed(new.map(\.name))
+
+    // A node that a fix has made up cannot have been left out on purpose.
+    let madeUp = cluster.stated.marks.compactMap(\.madeUpValue?.text)
+    var safety: Fix.Safety = new.allSatisfy { madeUp.contains($0.host) } ? .safe : .unsafe
     // If no backend belongs to this cluster, the load balancer may serve another one.
-    let safety: Fix.Safety = listed.isEmpty ? .suggestion : .safe
+    if listed.isEmpty { safety = .suggestion }
     return Fix(
       "add \(names) to the backends", safety: safety, [.changeBalancer(balancer, .addBackends(new))]
     )

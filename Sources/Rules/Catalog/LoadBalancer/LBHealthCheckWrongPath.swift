@@ -20,6 +20,7 @@ struct LBHealthCheckWrongPath: Rule {
       "apiserver server/genericapiserver.go: readyz fails once the shutdown delay begins",
       "openshift/machine-config-operator#1724",
     ],
+    fixRisk: "every backend is marked down if the API servers do not serve /readyz to this probe",
     examples: [
       .bad(
         ExampleLoadBalancer.haproxy(
@@ -64,7 +65,7 @@ struct LBHealthCheckWrongPath: Rule {
       let places = Set(checks.compactMap { $0.check.path?.span })
       if !places.isEmpty, checks.allSatisfy({ Self.canProbeReadyz($0, view.cluster) }) {
         violation.setFix(
-          "probe /readyz instead", safety: .safe,
+          "probe /readyz instead", safety: .unsafe,
           places.sorted().map { .replaceText($0, "/readyz") })
       }
       return violation
@@ -81,7 +82,7 @@ struct LBHealthCheckWrongPath: Rule {
   /// Returns the probed path without its query, unless it is /readyz.
   private static func wrongPath(_ item: LoadBalancerCheck, _ cluster: Cluster) -> String? {
     guard item.check.kind.value == .http || item.check.kind.value == .https, item.asksAPIServer,
-      !item.alwaysFails, let path = item.check.path?.value,
+      !item.alwaysFails, !cluster.predatesReadyz, let path = item.check.path?.value,
       // If every request returns 401, the path makes no difference.
       item.answer.statuses != [401]
     else { return nil }

@@ -20,7 +20,7 @@ struct FeatureGateRefused: Rule {
     ],
     usesReleaseTables: true,
     stopsComponent: true,
-    fixRisk: "a flag that the input does not show may unlock the gate",
+    fixRisk: "the cluster may rely on the gate's value",
     examples: [
       .bad(
         ExampleText.apiServer(
@@ -83,12 +83,14 @@ struct FeatureGateRefused: Rule {
     violation.help = fault.help ?? Self.removalHelp
     if fault.isCertain { violation.failingInvocations = invocations }
     if fault.isCertain, fault.help == nil {
-      // Flags that are not visible may include --emulated-version, which unlocks gates.
-      let mayBeUnlocked =
-        invocations.contains { $0.incompletenessReason != nil }
-        && self.fault(gate, stated.release, lockedAsIn: nil) == nil
+      // Only a gate at its final value has no effect, and only once the cluster runs this release.
+      let finalValue = GateTable.lockedValues[gate.name].flatMap { GoBool.parse(String($0.value)) }
+      let isRemoved = stated.release.flatMap { GateTable.known[gate.name]?.state(in: $0) } == .gone
+      let hasNoEffect =
+        isRemoved && finalValue == GoBool.parse(String(gate.value))
+        && !view.cluster.stated.presence.awaitsUpgrade
       violation.setFix(
-        "remove \(item.value)", safety: mayBeUnlocked ? .unsafe : .safe,
+        "remove \(item.value)", safety: hasNoEffect ? .safe : .unsafe,
         view.changes(item, to: nil, of: flag, in: index))
     }
     return violation

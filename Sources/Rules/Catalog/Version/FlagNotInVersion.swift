@@ -21,6 +21,7 @@ struct FlagNotInVersion: Rule {
     ],
     usesReleaseTables: true,
     stopsComponent: true,
+    fixRisk: "the release that runs before the upgrade may not have the new flag",
     examples: [
       .bad(ExampleText.apiServer(version: "v1.33.1", "⟦cloud-provider⟧: aws")),
       .bad(
@@ -103,7 +104,8 @@ struct FlagNotInVersion: Rule {
   private func setFix(_ violation: inout Violation, _ stated: StatedFlag, in view: ClusterView) {
     if let name = FlagTable.newName(of: stated.name, stated.component) {
       violation.help = "rename to --\(name)"
-      violation.fix = view.renaming(stated, to: name)
+      violation.fix = view.renaming(
+        stated, to: name, safety: view.cluster.stated.presence.awaitsUpgrade ? .unsafe : .safe)
     } else if let advice = FlagTable.advice[stated.name] {
       violation.help = advice
     } else {
