@@ -10,8 +10,11 @@ extension DescriptionReader {
     let text: MappedText
     /// The list item or string that consists of this word alone; `nil` in a longer command line.
     let wholeItem: DataNode?
+    /// Whether only indentation, a dash or a quote precedes the word on its line.
+    let startsLine: Bool
 
     var isAloneInString: Bool { wholeItem != nil }
+    var component: Component? { Component(rawValue: PathName.base(text.string)) }
     var startsWithDash: Bool { text.byte(0) == UInt8(ascii: "-") }
 
     /// Whether the word is neither a flag nor a variable, and so may belong to the value before it.
@@ -24,7 +27,50 @@ extension DescriptionReader {
   /// Reads `--name=value`, `--name value` and `name=value` from the words of strings. `style` is how
   /// the strings are written, as a list or a command line, and is recorded for later edits.
   mutating func readArguments(_ nodes: [DataNode], style: FlagSet.Style, _ scope: Scope) {
-    var remaining = nodes.flatMap(Self.words(of:))[...]
+    let words = nodes.flatMap(words(of:))
+    let starts = words.indices.filter { Self.startsCommand(at: $0, in: words) }
+    readArguments(words[..<(starts.first ?? words.endIndex)], style: style, scope)
+
+    // An executable decides whose flags follow, whatever the enclosing keys are. Those of any other
+    // program stay unread.
+    for (start, end) in zip(starts, starts.dropFirst() + [words.endIndex]) {
+      guard let component = words[start].component, let terms = KeyTerms(component.program) else {
+        continue
+      }
+
+      var own = scope
+      own.pathTerms = terms
+      markAsRead(words[start].text.span)
+      if component != .etcd { result.namesKubernetes = true }
+      readArguments(words[start + 1..<end], style: style, own)
+    }
+  }
+
+  /// Returns whether a word is an executable, unlike the value in `--leader-elect-resource-name kube-scheduler`.
+  private static func startsCommand(at index: Int, in words: [Word]) -> Bool {
+    let word = words[index]
+    guard word.isStray, words.indices.contains(index + 1) else { return false }
+    // The enclosing key says whose flags follow a first word that haplan does not know, such as a wrapper.
+    guard index > 0 else { return word.component != nil }
+
+    let previous = words[index - 1].text.string
+    let awaitsValue =
+      previous.hasPrefix("-") && !previous.hasSubstring("=")
+      && !ArgumentReader.isBoolean(FlagName.normalize(previous))
+    let opensCommandLine = word.startsLine && !word.isAloneInString && !words[index + 1].startsLine
+    if previous.hasSuffix(",") || (awaitsValue && !opensCommandLine) { return false }
+    if word.component != nil { return words[index + 1].startsWithDash }
+
+    let program = PathName.base(word.text.string)
+    return word.startsLine && !word.isAloneInString && program.first?.isLetter == true
+      && !program.contains(where: ":.,".contains)
+  }
+
+  /// Reads the arguments of one command.
+  private mutating func readArguments(
+    _ words: ArraySlice<Word>, style: FlagSet.Style, _ scope: Scope
+  ) {
+    var remaining = words
     while let word = remaining.popFirst() {
       guard let (key, valueWord) = Self.takeArgument(startingWith: word, from: &remaining),
         let (name, component) = resolveFlag(
@@ -53,9 +99,16 @@ extension DescriptionReader {
     }
   }
 
-  private static func words(of node: DataNode) -> [Word] {
+  private func words(of node: DataNode) -> [Word] {
     let arguments = node.arguments
-    return arguments.map { Word(text: $0, wholeItem: arguments.count == 1 ? node : nil) }
+    return arguments.map { text in
+      let before = facts.file.bytes[..<Int(text.span.start)].suffix(200).last {
+        !$0.isOne(of: " \t-\"'")
+      }
+      return Word(
+        text: text, wholeItem: arguments.count == 1 ? node : nil,
+        startsLine: before == UInt8(ascii: "\n"))
+    }
   }
 
   /// Splits `name=value`, or takes the value of `--name` from the remaining words. Returns `nil` if the

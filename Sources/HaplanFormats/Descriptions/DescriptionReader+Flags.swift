@@ -254,22 +254,16 @@ extension DescriptionReader {
   // MARK: Collections
 
   /// Reads a string or a list that starts with a component's executable and a flag.
-  mutating func readCommand(_ entry: Entry, _ outer: Scope) -> Bool {
+  mutating func readCommand(_ entry: Entry, _ scope: Scope) -> Bool {
     let isList = entry.value.kind == .sequence
     let nodes = (isList ? entry.value.children : [entry.value]).filter(\.isNonEmptyScalar)
     guard nodes.contains(where: { $0.text.hasSubstring("--") }) else { return false }
 
     let words = nodes.prefix(2).flatMap(\.arguments)
     guard words.count > 1, words[1].string.hasPrefix("--"),
-      let component = Component(rawValue: PathName.base(words[0].string)),
-      let terms = KeyTerms(component.program)
+      Component(rawValue: PathName.base(words[0].string)) != nil
     else { return false }
 
-    // The executable decides whose flags these are, whatever the enclosing keys are.
-    var scope = outer
-    scope.pathTerms = terms
-    markAsRead(words[0].span)
-    if component != .etcd { result.namesKubernetes = true }
     readArguments(nodes, style: isList ? .argumentList : .commandLine, scope)
     return true
   }

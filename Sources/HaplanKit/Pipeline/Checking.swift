@@ -70,7 +70,25 @@ package enum Checking {
     let misread = reading.problems.compactMap(\.problem.misread)
     return clusters.flatMap { checked in
       removingUnreliable(
-        checked.findings, misread.filter { checked.cluster.files.contains($0.file) })
+        withoutFixesOfUnreadValues(checked),
+        misread.filter { checked.cluster.files.contains($0.file) })
+    }
+  }
+
+  /// Returns a cluster's findings without the fixes that edit a value which haplan did not understand. The
+  /// finding about that value may still correct its spelling.
+  private static func withoutFixesOfUnreadValues(_ checked: CheckedCluster) -> [Finding] {
+    let unread = checked.cluster.stated.unreadKeys.map(\.name.span)
+    if unread.isEmpty { return checked.findings }
+
+    return checked.findings.map { finding in
+      if finding.rule == Catalog.unreadKey.name { return finding }
+
+      var finding = finding
+      finding.fixes.removeAll { fix in
+        fix.edits.contains { edit in unread.contains { $0.overlaps(edit.span) } }
+      }
+      return finding
     }
   }
 

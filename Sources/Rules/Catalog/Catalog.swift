@@ -146,6 +146,8 @@ package enum Catalog {
   package static var unmetRequirement: RuleMetadata { RequirementUnmet.about }
   /// The rule for a value that has not been filled in.
   package static var placeholder: RuleMetadata { PlaceholderLeft.about }
+  /// The rule for a key or a value of a description that was not understood.
+  package static var unreadKey: RuleMetadata { DescriptionKeyUnread.about }
   /// The rule for a broken link between the endpoint and the API servers.
   package static var outOfReach: RuleMetadata { LBOutOfReach.about }
   /// The rule that reports a requirement that cannot be checked.
