@@ -159,7 +159,7 @@ package enum Manual {
       + code(
         "yaml",
         """
-        # haplan: ignore[etcd-even-member-count] fifth node is on order until=2027-03-31
+        # haplan: ignore[etcd-even-member-count] fifth node is on order until=2099-03-31
         # haplan: ignore[two-zone-control-plane(site oslo)] two sites for now
         # haplan: ignore-file[lb-single-instance] the lab has only one load balancer
         """) + [

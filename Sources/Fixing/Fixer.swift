@@ -37,7 +37,7 @@ package struct Fixer {
   private let original: FixState
   private(set) var state: FixState
   private(set) var isolator: HarmIsolator
-  private let fixes: RuleFixes
+  private var fixes: RuleFixes
   /// The answers of `improve` for the current state; `nil` until they are needed.
   private var plans: [TopologyPlan]?
   private var topologyEdits: [TopologyEdit] = []
@@ -211,6 +211,7 @@ package struct Fixer {
     isolator.didKeep(trial)
 
     state = trial.state
+    fixes.noteUsedSuppressions(in: state)
     plans = nil
   }
 

@@ -11,6 +11,8 @@ struct RuleFixes {
   private let labeledUnsafe: Set<[String]>
   /// The findings to suppress; `nil` if the run applies fixes.
   private var accepted: AcceptedFindings?
+  /// The path and the wording of each suppression that has hidden a finding at some point in the run.
+  private var usedSuppressions: Set<[String]> = []
 
   init(_ way: Fixer.Action, original: FixState) {
     func keys(ofFixesThatAre safety: Fix.Safety) -> [[String]] {
@@ -23,6 +25,14 @@ struct RuleFixes {
     labeledUnsafe = Set(keys(ofFixesThatAre: .unsafe)).subtracting(keys(ofFixesThatAre: .safe))
     if case .accept(_, let selected) = way {
       accepted = AcceptedFindings(selecting: selected, in: original)
+    }
+    noteUsedSuppressions(in: original)
+  }
+
+  /// Records the suppressions in use. If one of them is unused later, the run has fixed its finding.
+  mutating func noteUsedSuppressions(in state: FixState) {
+    for entry in state.report.suppressed where entry.isInSource {
+      usedSuppressions.insert([state.path(entry.finding.span.file), entry.wording])
     }
   }
 
@@ -115,8 +125,14 @@ struct RuleFixes {
 
   /// Returns whether a fix needs `--unsafe-fixes` in this run.
   private func isUnsafe(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState) -> Bool {
-    if isDesignChange(finding) { return false }
+    if isDesignChange(finding) || isSuppressionOfFixedFinding(finding, state) { return false }
     return fix.safety == .unsafe || labeledUnsafe.contains(Self.key(finding, fix, state))
+  }
+
+  private func isSuppressionOfFixedFinding(_ finding: Finding, _ state: FixState) -> Bool {
+    let path = state.path(finding.span.file)
+    return !finding.unusedSuppressions.isEmpty
+      && finding.unusedSuppressions.allSatisfy { usedSuppressions.contains([path, $0]) }
   }
 
   /// Returns whether the run is `improve`, and the fix completes a spec's `--etcd-servers` or meets

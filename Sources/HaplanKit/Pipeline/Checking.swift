@@ -191,6 +191,7 @@ package enum Checking {
 
     // A suppression counts as unused only if its rule could have reported a finding.
     let pathsWithProblems = Set(reading.problems.map(\.path))
+    let isOfStoppedCluster = reading.stoppedClusterTest()
     func couldReport(ruleNamed name: String, in file: FileID) -> Bool {
       let path = reading.file(file)?.path ?? ""
       guard let rule = Catalog.rule(named: name), !pathsWithProblems.contains(path) else {
@@ -198,7 +199,7 @@ package enum Checking {
       }
       // A single failure domain is permitted in this run, but `--profile prod` needs the suppression.
       if rule.about.tradeoff == .fewDomains, singleDomainFiles.contains(file) { return false }
-      return settings.isEnabled(rule.about, in: file)
+      return settings.isEnabled(rule.about, in: file) && !isOfStoppedCluster(file)
     }
 
     findings += review.findings(profileGrade: severity, wasAsked: couldReport)

@@ -9,11 +9,13 @@ internal import SystemCalls
 struct BaselineScope {
   private let root = Repository.root
   private let settings: RuleSettings
+  private let isOfStoppedCluster: (FileID) -> Bool
   /// The checked files, by the path that an entry would have.
   private var checkedFiles: [String: FileID] = [:]
 
   init(_ reading: Reading, settings: RuleSettings) {
     self.settings = settings
+    isOfStoppedCluster = reading.stoppedClusterTest()
 
     // A scan loads every file, and may not recognize a spec that is damaged badly enough.
     let unrecognized = reading.inputs.filter { !$0.isRecognized }.map(\.file.path)
@@ -30,6 +32,9 @@ struct BaselineScope {
   func covers(_ entry: Baseline.Entry) -> Bool {
     guard let file = checkedFiles[entry.path] else { return isDeleted(entry.path) }
     guard let rule = Catalog.rule(named: entry.rule) else { return true }
+
+    let isAboutFailures = [.requirements, .failureDomain].contains(rule.about.category)
+    if isAboutFailures, isOfStoppedCluster(file) { return false }
     return settings.isEnabled(rule.about, in: file)
   }
 

@@ -30,6 +30,8 @@ package struct Finding: Sendable {
   /// Whether the fix gives a spec's `--etcd-servers` the members. `improve` applies it to the final
   /// members, and without `--unsafe-fixes`, because no API server runs from a spec.
   package var listsMembersInSpec = false
+  /// For an unused suppression, the `SuppressedFinding.wording` of each rule name that its fix removes.
+  package var unusedSuppressions: [String] = []
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
   /// The fix that the recommended command applies to this finding. It may differ from `fixes`,

@@ -101,14 +101,24 @@ package struct SuppressionReview {
           finding.fixRisk = "the corrected comment hides a finding"
           return finding
         }
-        let edits = suppression.removal(of: unused, in: reviewed.file, reviewed.lines)
+        // A malformed date is a typo in an acceptance, so the comment stays for the author to correct.
+        let hasMalformedDate = if case .unreadable = suppression.limit { true } else { false }
+        let edits =
+          hasMalformedDate ? [] : suppression.removal(of: unused, in: reviewed.file, reviewed.lines)
         let title = "remove the \(entry.isExpired ? "expired" : "unused") suppression"
-        return Finding(
+        let fix = Finding.FixEdits(
+          title: title, safety: entry.isExpired ? .safe : .unsafe, edits: edits)
+
+        var finding = Finding(
           rule: about.name, category: about.category, severity: severity,
           message: entry.isExpired ? suppression.expiryMessage : suppression.unusedMessage(unused),
           label: nil, notes: [], help: entry.isExpired ? suppression.expiryHelp : title,
-          cluster: nil, span: suppression.span, related: [],
-          fixes: edits.isEmpty ? [] : [.init(title: title, safety: .safe, edits: edits)])
+          cluster: nil, span: suppression.span, related: [], fixes: edits.isEmpty ? [] : [fix])
+        finding.fixRisk = about.fixRisk
+        if !entry.isExpired {
+          finding.unusedSuppressions = unused.map { suppression.wording(of: names[$0]) }
+        }
+        return finding
       }
     }
   }
@@ -133,6 +143,15 @@ extension Suppression {
     }
   }
 
+  /// Returns why a comment with this reason would have no effect, if its `until=` is past or malformed.
+  package static func dateFault(inReason reason: String, today: CalendarDay) -> String? {
+    switch SuppressionScan.limit(in: reason).0 {
+    case .never: nil
+    case .until(let day): today > day ? "until=\(day) is in the past; use a later date" : nil
+    case .unreadable(let text): "until=\(text) is not a valid date; use the format YYYY-MM-DD"
+    }
+  }
+
   fileprivate var expiryMessage: String {
     switch limit {
     case .unreadable(let text): "until=\(text) is not a valid date, so this suppression is ignored"
@@ -142,7 +161,7 @@ extension Suppression {
   }
 
   fileprivate var expiryHelp: String {
-    if case .unreadable = limit { return "use the format YYYY-MM-DD, such as until=2027-01-31" }
+    if case .unreadable = limit { return "use the format until=YYYY-MM-DD" }
     return "fix the finding and remove the suppression, or extend `until=`"
   }
 

@@ -7,6 +7,7 @@ import Planning
 import Rules
 import Settings
 import Syntax
+import SystemCalls
 
 /// The formats of `check`.
 enum CheckFormat: String, ExpressibleByArgument, CaseIterable {
@@ -128,6 +129,10 @@ struct Check: ClusterCommand {
     if reason != nil, !addIgnore { throw ValidationError("--reason requires --add-ignore") }
     if reason?.unicodeScalars.contains(where: { $0.value < 0x20 }) == true {
       throw ValidationError("--reason must be one line")
+    }
+    let today = CalendarDay(daysSince1970: System.daysSince1970)
+    if let reason, let fault = Suppression.dateFault(inReason: reason, today: today) {
+      throw ValidationError("--reason: \(fault)")
     }
     if statistics, output != .text, output != .json {
       throw ValidationError("--statistics supports only -o text and -o json")

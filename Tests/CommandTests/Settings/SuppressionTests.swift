@@ -120,14 +120,14 @@ import Testing
     #expect(found.map { $0["rule"] as? String } == ["etcd-two-members"])
   }
 
-  @Test func `--fix removes only unused suppressions`() throws {
+  @Test func `--unsafe-fixes removes only unused suppressions`() throws {
     let directory = try TemporaryDirectory()
     try directory.write(
       "c.yaml",
       Self.spec(
         "  # haplan: ignore[etcd-single-member] gone",
         "# haplan: ignore[etcd-single-member, etcd-two-members, api-x] stays"))
-    let result = try Haplan.run(["check", "--fix", "c.yaml"], cwd: directory.url)
+    let result = try Haplan.run(["check", "--fix", "--unsafe-fixes", "c.yaml"], cwd: directory.url)
     #expect(result.status == 0, "\(result.stdout)")
     #expect(
       try directory.read("c.yaml") == Self.spec("", "# haplan: ignore[etcd-two-members] stays"))

@@ -9,7 +9,7 @@ struct ExpiredSuppression: Rule {
       and the comment no longer has any effect.
       """,
     remedy: "Fix the finding and remove the comment, or extend `until=`.",
-    sources: ["haplan suppression syntax: `# haplan: ignore[rule] until=2027-01-31 reason`"],
+    sources: ["haplan suppression syntax: `# haplan: ignore[rule] until=YYYY-MM-DD reason`"],
     examples: [
       .bad(
         ExampleCluster.spec(

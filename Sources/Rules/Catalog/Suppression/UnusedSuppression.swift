@@ -11,6 +11,7 @@ struct UnusedSuppression: Rule {
       """,
     remedy: "Remove the comment, or correct the rule name.",
     sources: ["ruff, rule RUF100; ESLint, --report-unused-disable-directives"],
+    fixRisk: "a run with other inputs or options may still need the comment",
     examples: [
       .bad(
         ExampleCluster.spec(
