@@ -37,8 +37,28 @@ package struct FixAdvice {
     // The recommended command must be able to read the same inputs, which rules out standard input.
     guard options.isRepeatable, report.problems.isEmpty else { return report }
 
-    let run = runImprove(for: report) ?? (isTopologyOnly ? nil : runCheckFix(for: report))
-    guard let run else { return report }
+    let run =
+      runImproveKeepingAcceptances(for: report) ?? (isTopologyOnly ? nil : runCheckFix(for: report))
+    var advised = run.map { recommending($0, in: report) } ?? report
+    if !isTopologyOnly, hasUnsafeFixToPreview(advised) {
+      advised.previewCommand = options.command(["check", "--diff", "--unsafe-fixes"])
+    }
+    return advised
+  }
+
+  /// Returns whether there is an unsafe fix that the recommended command omits, and that a patch can show.
+  private func hasUnsafeFixToPreview(_ report: CheckReport) -> Bool {
+    let omitted = report.findings.filter { $0.plannedFix == nil && $0.needsUnsafeFix }
+    if omitted.isEmpty { return false }
+
+    let scope = WriteScope(list)
+    let reasonsNotToEdit = reading.reasonsNotToEdit
+    return omitted.map(\.span.file).uniqued.contains { file in
+      isLocal(path(file)) && reasonsNotToEdit[file] == nil && scope.refusal(of: path(file)) == nil
+    }
+  }
+
+  private func recommending(_ run: Run, in report: CheckReport) -> CheckReport {
     let count = fixedCount(report, after: run)
     guard count > 0 else { return report }
 
@@ -58,13 +78,8 @@ package struct FixAdvice {
     if fixable.isEmpty { return nil }
 
     let (isPatch, refusal) = access(to: fixable.map { path($0.span.file) }.uniqued, in: list)
-    let result =
-      if fixable.allSatisfy(\.needsUnsafeFix) {
-        Fixer.fix(
-          list, reading: reading, options: options, way: .fix(unsafe: true), refusal: refusal)
-      } else {
-        Fixer.recommendedFix(list, reading: reading, options: options, goals: nil, refusal: refusal)
-      }
+    let result = Fixer.recommendedFix(
+      list, reading: reading, options: options, goals: nil, refusal: refusal)
 
     let arguments = ["check", "--fix"] + (isPatch ? ["--diff"] : []) + result.unsafeFlag
     return Run(
@@ -72,12 +87,32 @@ package struct FixAdvice {
       after: result.report, clusters: result.reading.describedClusters)
   }
 
+  /// Runs `improve --write` in memory, without the clusters in which it would remove an accepted risk. For
+  /// example, a team that has accepted two sites does not want a third.
+  private func runImproveKeepingAcceptances(for report: CheckReport) -> Run? {
+    func overruledClusters(_ run: Run) -> Set<String> {
+      // `improve` does not see a baseline that only `check --baseline` names.
+      let baselined = report.suppressed.filter { !$0.isInSource }
+      return baselined.clustersWithRisk(missingFrom: run.after.suppressed)
+        .intersection(run.result.topologyChanges.map(\.cluster))
+        .union(run.result.overruledClusters)
+    }
+
+    guard let run = runImprove(for: report, sparing: []) else { return nil }
+    let overruled = overruledClusters(run)
+    if overruled.isEmpty { return run }
+
+    guard let narrower = runImprove(for: report, sparing: overruled) else { return nil }
+    return overruledClusters(narrower).isEmpty ? narrower : nil
+  }
+
   /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.
-  private func runImprove(for report: CheckReport) -> Run? {
+  private func runImprove(for report: CheckReport, sparing spared: Set<String>) -> Run? {
     let faulty = clustersWithFaultyTopology(in: report)
     // `improve` also completes a spec's `--etcd-servers`, even if the machines stay as they are.
     let withFaultyList = report.findings.filter(\.needsImproveToListMembers).compactMap(\.cluster)
-    let candidates = editableClusters(of: report, among: faulty.union(withFaultyList))
+    let candidates = editableClusters(
+      of: report, among: faulty.union(withFaultyList).subtracting(spared))
     if candidates.isEmpty { return nil }
 
     let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.editedFile)
@@ -92,7 +127,7 @@ package struct FixAdvice {
     // list of files, and also applies the fixes in files whose topology is fine.
     let fixableFiles = report.findings.filter(\.hasApplicableFix).map(\.span.file)
     let editsSeveralFiles = Set(files + fixableFiles).count > 1
-    if editsSeveralFiles, canImproveAllInputs(of: report) {
+    if editsSeveralFiles, spared.isEmpty, canImproveAllInputs(of: report) {
       let paths = options.paths.isEmpty ? ["."] : options.paths
       return improve(report.clusters, at: paths, changingOnly: faulty, of: report)
     }

@@ -47,6 +47,7 @@ package struct FixResult {
     let changed: Set<String>
     /// The finding that the fix resolves.
     let finding: Finding.Identity
+    let severity: Severity
   }
 
   /// Some changes to one cluster's topology.
@@ -90,6 +91,8 @@ package struct FixResult {
   package internal(set) var topologyChanges: [TopologyChange] = []
   /// The clusters before the run.
   package internal(set) var originalClusters: [Cluster] = []
+  /// The clusters in which a topology change removed a risk that the user has accepted.
+  package internal(set) var overruledClusters: Set<String> = []
   /// The edits behind `topologyChanges`.
   var topologyEdits: [TopologyEdit] = []
   /// Every change that was made, located in the edited files.

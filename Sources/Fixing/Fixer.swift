@@ -41,6 +41,8 @@ package struct Fixer {
   /// The answers of `improve` for the current state; `nil` until they are needed.
   private var plans: [TopologyPlan]?
   private var topologyEdits: [TopologyEdit] = []
+  /// The suppressed findings just before the topology changes, when no startup error hides them.
+  private var acceptedRisks: [SuppressedFinding] = []
   private var log = EditLog()
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
@@ -51,28 +53,7 @@ package struct Fixer {
     fix(FixState(list, options: options, reading: reading), way: way, refusal: refusal)
   }
 
-  /// Returns the result of the command that haplan recommends: `improve` with these goals, or `check --fix`
-  /// if they are `nil`. It applies unsafe fixes only if an error or a warning needs one.
-  package static func recommendedFix(
-    _ list: InputList, reading: Reading, options: Options, goals: [Requirements.Survive]?,
-    refusal: @escaping (String) -> String?
-  ) -> FixResult {
-    let state = FixState(list, options: options, reading: reading)
-    func way(unsafe: Bool) -> Action {
-      guard let goals else { return .fix(unsafe: unsafe) }
-      return .improve(surviving: goals, unsafe: unsafe)
-    }
-
-    let safeFixes = RuleFixes(way(unsafe: false), original: state)
-    if !safeFixes.leavesFaultForUnsafeFix(in: state.report) {
-      let result = fix(state, way: way(unsafe: false), refusal: refusal)
-      // A safe fix may uncover such a fault.
-      if !safeFixes.leavesFaultForUnsafeFix(in: result.report) { return result }
-    }
-    return fix(state, way: way(unsafe: true), refusal: refusal)
-  }
-
-  private static func fix(_ original: FixState, way: Action, refusal: @escaping (String) -> String?)
+  static func fix(_ original: FixState, way: Action, refusal: @escaping (String) -> String?)
     -> FixResult
   {
     let scope = WriteScope(original.list)
@@ -103,6 +84,7 @@ package struct Fixer {
     // Only `improve` changes the machines, so other actions can fix all settings in the last step.
     if case .improve = way {
       correctSettings()
+      acceptedRisks = state.report.suppressed
       let plans = searchForPlans()
       write(plans)
     }
@@ -227,6 +209,7 @@ package struct Fixer {
     result.skipped = fixes.skipped(in: state, refusal: refusal, obstacle: obstacle)
     result.topologyChanges = topologyEdits.map(\.change)
     result.topologyEdits = topologyEdits
+    result.overruledClusters = acceptedRisks.clustersWithRisk(missingFrom: state.report.suppressed)
     result.edits = log.edits(in: state)
     result.unwritten = plans.compactMap { $0.unwritten(obstacle: obstacle) }
     result.answers = plans.map(\.entry)

@@ -56,9 +56,9 @@ struct RuleFixes {
     }
   }
 
-  /// Returns whether an error or a warning has no fix but an unsafe one.
-  func leavesFaultForUnsafeFix(in report: CheckReport) -> Bool {
-    report.findings.contains { $0.severity > .note && $0.needsUnsafeFix && !isDesignChange($0) }
+  /// Returns the errors and warnings that have no fix but an unsafe one.
+  func faultsLeftForUnsafeFix(in report: CheckReport) -> [Finding] {
+    report.findings.filter { $0.severity > .note && $0.needsUnsafeFix && !isDesignChange($0) }
   }
 
   /// Returns an entry for each fix or suppression comment that was not applied, with the reason.
@@ -157,7 +157,7 @@ struct RuleFixes {
       place: state.report.files.place(finding.span), rule: finding.rule, title: fix.title,
       isUnsafe: isUnsafe(finding, fix, state), obstacle: obstacle,
       changed: Set(fix.edits.map { state.path($0.span.file) }),
-      finding: finding.identity(in: state.report.files))
+      finding: finding.identity(in: state.report.files), severity: finding.severity)
   }
 }
 

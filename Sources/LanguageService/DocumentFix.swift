@@ -27,7 +27,9 @@ struct DocumentFix {
     let result = Fixer.recommendedFix(
       list, reading: reading, options: reading.options, goals: [],
       refusal: { $0 == file.path ? nil : "another file" })
-    guard !result.topologyChanges.isEmpty, let bytes = result.texts[file.path] else { return nil }
+    guard !result.topologyChanges.isEmpty, result.overruledClusters.isEmpty,
+      let bytes = result.texts[file.path]
+    else { return nil }
 
     findings = FixAttribution(result, to: report, leaving: result.report).findings
     title = ImprovementWording.joined(result.edits.map(\.imperative).uniqued)

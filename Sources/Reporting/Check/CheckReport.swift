@@ -40,6 +40,8 @@ package struct CheckReport {
   }
   /// The command that fixes findings, if there is one.
   package private(set) var fixCommand: FixCommand?
+  /// The command that shows the unsafe fixes which `fixCommand` omits, if there are any.
+  package var previewCommand: SuggestedCommand?
 
   /// Notices for standard error.
   package var notices: [String] = []

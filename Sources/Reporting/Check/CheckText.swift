@@ -53,9 +53,8 @@ package enum CheckText {
   private static func closingBlocks(of report: CheckReport, on terminal: Terminal) -> [String] {
     var blocks: [String] = []
     if !report.unchecked.isEmpty { blocks.append(uncheckedBlock(of: report, on: terminal)) }
-    if let fix = report.fixCommand {
-      let command = terminal.theme.paint(Visible.text(fix.command.text), .strong)
-      blocks.append("\(invitation(fix, report))\n  \(command)\n")
+    for (invitation, command) in commands(of: report) {
+      blocks.append("\(invitation)\n  \(terminal.theme.paint(command, .strong))\n")
     }
     return blocks + [resultLine(of: report, on: terminal)]
   }
@@ -115,8 +114,15 @@ package enum CheckText {
     return line("passed", .help, counts + caveats(report) + hint)
   }
 
+  /// Returns the recommended command and the preview, each with the sentence that introduces it.
+  static func commands(of report: CheckReport) -> [(invitation: String, command: String)] {
+    let fix = report.fixCommand.map { (invitation($0, report), $0.command) }
+    let preview = report.previewCommand.map { ("To preview the unsafe fixes, run:", $0) }
+    return [fix, preview].compactMap(\.self).map { ($0, Visible.text($1.text)) }
+  }
+
   /// Returns the sentence that introduces the command, such as `To fix all 3 findings, run:`.
-  static func invitation(_ fix: CheckReport.FixCommand, _ report: CheckReport) -> String {
+  private static func invitation(_ fix: CheckReport.FixCommand, _ report: CheckReport) -> String {
     let total = report.findings.count
     let findings =
       switch (fix.fixedCount, total) {

@@ -11,7 +11,9 @@ extension WorkflowTests {
 
     // Each run ends with the whole life of an acceptance, whatever the random steps have covered.
     let steps = (1...20).map { _ in (random.pick(Gate.Step.allCases), random.below(3)) }
-    let ending: [Gate.Step] = [.fix, .commit, .shrink, .accept, .commit, .expire]
+    let ending: [Gate.Step] = [
+      .fix, .commit, .shrink, .accept, .commit, .breakLease, .followAdvice, .expire,
+    ]
     for (step, index) in steps + ending.map({ ($0, 0) }) {
       try gate.take(step, on: index, using: &random)
       try gate.verify(after: "\(step) \(index)")
@@ -22,7 +24,7 @@ extension WorkflowTests {
 /// A repository whose clusters must survive one machine, and its last commit.
 private struct Gate {
   enum Step: CaseIterable {
-    case shrink, makeEven, breakLease, fix, accept, expire, commit, updatePage
+    case shrink, makeEven, breakLease, followAdvice, fix, accept, expire, commit, updatePage
   }
 
   private var repository: TeamRepository
@@ -43,6 +45,7 @@ private struct Gate {
     case .fix:
       spec = TeamSpec(
         path: spec.path, name: spec.name, nodeCount: random.pick([3, 5]), hasRequirement: true)
+    case .followAdvice: if spec.isAccepted, spec.hasShortLease { spec = try followAdvice(on: spec) }
     case .accept: spec = try accept(spec)
     case .expire: if spec.isAccepted { spec.acceptedUntil = TeamSpec.past }
     case .updatePage: try verifyTable(of: spec)
@@ -76,6 +79,20 @@ private struct Gate {
     try #require(try repository.directory.snapshot() == expected, "\(result.stderr)")
     #expect(result.status == (spec.failsCheck ? 1 : 0))
     try verifyTable(of: spec)
+    return spec
+  }
+
+  /// Runs the command that `check` prints. It fixes the lease, and keeps the acceptance and the nodes.
+  private func followAdvice(on old: TeamSpec) throws -> TeamSpec {
+    var spec = old
+    spec.hasShortLease = false
+    var expected = try repository.directory.snapshot()
+    expected[spec.path] = spec.text
+
+    let output = try repository.run(["check", spec.path]).stdout
+    let command = try #require(output.firstMatch(of: /run:\n  haplan (.*)/), "\(output)").1
+    _ = try repository.run(command.split(separator: " ").map(String.init))
+    try #require(try repository.directory.snapshot() == expected, "\(command)")
     return spec
   }
 

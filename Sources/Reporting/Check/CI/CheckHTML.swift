@@ -23,9 +23,8 @@ package enum CheckHTML {
       body += rows.joined(separator: "\n") + "\n</tbody></table>\n"
     }
     body += part("h2", "Findings", report.problems.problems, report.findings, report.files)
-    if let fix = report.fixCommand {
-      body += "<p>\(CheckText.invitation(fix, report.mergingDuplicates))</p>\n"
-      body += preformatted([Visible.text(fix.command.text)])
+    for (invitation, command) in CheckText.commands(of: report.mergingDuplicates) {
+      body += "<p>\(invitation)</p>\n" + preformatted([command])
     }
     return HTMLPage.page(title: "haplan check", body: body)
   }

@@ -24,8 +24,8 @@ package enum CheckMarkdown {
       }
       lines.append("")
     }
-    if let fix = report.fixCommand {
-      lines += [CheckText.invitation(fix, merged), "", "    " + Visible.text(fix.command.text), ""]
+    for (invitation, command) in CheckText.commands(of: merged) {
+      lines += [invitation, "", "    " + command, ""]
     }
     if !report.suppressed.isEmpty {
       lines += ["| Suppressed rule | Location | Reason |", "|---|---|---|"]

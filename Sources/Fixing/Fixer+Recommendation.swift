@@ -1,0 +1,68 @@
+package import ClusterModel
+package import Discovery
+package import HaplanKit
+internal import Reporting
+internal import Rules
+internal import Syntax
+
+extension Fixer {
+  /// Returns the result of the command that haplan recommends: `improve` with these goals, or `check --fix`
+  /// if they are `nil`.
+  ///
+  /// It applies unsafe fixes only if an error or a warning needs one, and all of them stay within specs and
+  /// descriptions, from which no cluster runs. None of them may remove a suppression.
+  package static func recommendedFix(
+    _ list: InputList, reading: Reading, options: Options, goals: [Requirements.Survive]?,
+    refusal: @escaping (String) -> String?
+  ) -> FixResult {
+    let state = FixState(list, options: options, reading: reading)
+    func way(unsafe: Bool) -> Action {
+      guard let goals else { return .fix(unsafe: unsafe) }
+      return .improve(surviving: goals, unsafe: unsafe)
+    }
+
+    let specs = reading.specPaths
+    let safeFixes = RuleFixes(way(unsafe: false), original: state)
+    func needsUnsafeFixInSpec(_ report: CheckReport) -> Bool {
+      safeFixes.faultsLeftForUnsafeFix(in: report).contains { finding in
+        specs.contains(report.files.file(finding.span.file)?.path ?? "")
+      }
+    }
+
+    lazy var safeResult = fix(state, way: way(unsafe: false), refusal: refusal)
+    // A safe fix may uncover such a fault.
+    if !needsUnsafeFixInSpec(state.report), !needsUnsafeFixInSpec(safeResult.report) {
+      return safeResult
+    }
+
+    let result = fix(state, way: way(unsafe: true), refusal: refusal)
+    let unsafeFixes = result.applied.filter(\.isUnsafe)
+    let isNeeded = unsafeFixes.contains { $0.severity > .note }
+    let isHarmless = unsafeFixes.allSatisfy { entry in
+      entry.changed.isSubset(of: specs)
+        && Catalog.rule(named: entry.rule)?.about.category != .suppression
+    }
+    return isNeeded && isHarmless ? result : safeResult
+  }
+}
+
+extension Reading {
+  /// The paths of the files that hold specs or descriptions, and no flags of a real component.
+  fileprivate var specPaths: Set<String> {
+    let specs = models.flatMap(\.stated.machineDocuments).filter(\.isSpec).map(\.anchor.file)
+    let configs = models.flatMap(\.flagSets).filter { $0.format != .haplan && $0.style != .derived }
+    return Set(Set(specs).subtracting(configs.map(\.anchor.file)).compactMap { file($0)?.path })
+  }
+}
+
+extension [SuppressedFinding] {
+  /// Returns the clusters that have an accepted risk which is not among the `later` ones.
+  func clustersWithRisk(missingFrom later: [SuppressedFinding]) -> Set<String> {
+    func key(_ finding: Finding) -> [String?] {
+      [finding.cluster, finding.rule, finding.risk.type]
+    }
+
+    let remaining = Set(later.map { key($0.finding) })
+    return Set(map(\.finding).filter { !remaining.contains(key($0)) }.compactMap(\.cluster))
+  }
+}
