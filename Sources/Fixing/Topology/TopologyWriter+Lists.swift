@@ -102,16 +102,35 @@ extension TopologyWriter {
 
   /// Returns the hosts of the existing API servers that a load balancer omits, if the option adds them.
   private func missingBackends(of balancer: LoadBalancer) -> [String] {
-    guard option.changes.contains(.completeBackends) else { return [] }
-
-    let listed = Set(balancer.listedBackends.compactMap(\.apiServer))
-    let hosts = cluster.apiServers.indices.filter { !listed.contains($0) }.map { index in
-      let server = cluster.apiServers[index]
-      let node = server.node.map { cluster.nodes[$0] }
-      return node?.address?.value ?? server.name
-    }
+    let hosts = missingNodes(behind: balancer).map { knownHost(of: $0) ?? $0.name }
     // Skip a host that would route back to a load balancer, such as the VIP.
     return hosts.filter { !cluster.isLoop($0, behind: balancer) }
+  }
+
+  private func missingNodes(behind balancer: LoadBalancer) -> [Node] {
+    guard option.changes.contains(.completeBackends), case .stated = balancer.backends else {
+      return []
+    }
+
+    let listed = Set(balancer.listedBackends.compactMap(\.apiServer))
+    return cluster.apiServers.indices.filter { !listed.contains($0) }
+      .compactMap { cluster.apiServers[$0].node }.map { cluster.nodes[$0] }
+  }
+
+  /// Returns the address or the name that the input gives a node; `nil` if it only counts the node.
+  private func knownHost(of node: Node) -> String? {
+    if let address = node.address { return address.value }
+    guard node.isUnnamed else { return node.name }
+
+    let url = member(on: node.name, in: cluster)?.clientURLs.first.flatMap {
+      EndpointURL.parse($0.value)
+    }
+    return url?.isLoopback == false ? url?.host : nil
+  }
+
+  /// The generated names of the existing nodes that must become backends, but whose host no input gives.
+  var backendsWithoutHost: [String] {
+    cluster.balancers.flatMap(missingNodes).filter { knownHost(of: $0) == nil }.map(\.name).uniqued
   }
 
   /// Returns the change that adds hosts as backends, by IP address if an existing backend has one.

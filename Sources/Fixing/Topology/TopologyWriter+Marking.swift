@@ -10,10 +10,11 @@ extension TopologyWriter {
     document.isSpec ? file.bytes[document.anchor.range] : file.bytes[...]
   }
 
-  /// Returns a placeholder IP address for a new machine, or for one of `membersWithoutAddress`. It
-  /// is `nil` for any other machine.
+  /// Returns a placeholder IP address for a new machine, or for one of `membersWithoutAddress` or
+  /// `backendsWithoutHost`. It is `nil` for any other machine.
   func madeUpAddress(of name: String) -> String? {
-    let needingAddress = membersWithoutAddress + addedMachines.map(\.name)
+    let needingAddress = (membersWithoutAddress + backendsWithoutHost + addedMachines.map(\.name))
+      .uniqued
     guard let index = needingAddress.firstIndex(of: name) else { return nil }
 
     // The nth machine gets the nth placeholder that the document does not use yet.
@@ -48,8 +49,9 @@ extension TopologyWriter {
   /// Returns the change with its follow-ups, and the made-up values and new names that the edits write.
   private func describeChange(madeBy edits: [TextEdit]) -> FixResult.TopologyChange {
     func isWritten(_ value: MadeUpValue) -> Bool { edits.contains(where: value.isWritten) }
-    let hosts =
-      madeUpMemberAddresses + addedMachines.flatMap { madeUpHosts(for: $0.name, in: edits) }
+    let machines = backendsWithoutHost + addedMachines.map(\.name)
+    let hosts = (madeUpMemberAddresses + machines.flatMap { madeUpHosts(for: $0, in: edits) })
+      .uniqued
 
     var change = change
     change.followUps = followUps

@@ -10,11 +10,26 @@ extension TopologyWriter {
   /// The edits that result from generating a spec for the cluster before and after the changes, and
   /// applying the difference to the document. It is `nil` for a description, which does not use the
   /// spec's keys.
-  var rewritingEdits: [TextEdit]? {
+  var rewritingEdits: [TextEdit]? { rewritingEdits(omitting: []) }
+
+  /// The edits that rewrite only the endpoint and the load balancers, and update the counts of the nodes and
+  /// the members in place. It is `nil` if the file lists both.
+  var editsKeepingCounts: [TextEdit]? {
+    guard cluster.nodes.contains(where: \.isUnnamed),
+      let counts = machineEdits(in: [.nodes, .members]),
+      !counts.isEmpty
+    else { return nil }
+    return rewritingEdits(omitting: ["nodes", "count", "etcd"]).map { counts + $0 }
+  }
+
+  private func rewritingEdits(omitting keys: [String]) -> [TextEdit]? {
     if editor.isDescription(at: document.anchor) { return nil }
 
+    func spec(of version: Cluster) -> JSONValue {
+      keys.reduce(generatedSpec(of: version)) { $0.removing(key: $1) }
+    }
     let edits = editor.edits(
-      from: generatedSpec(of: cluster), to: generatedSpec(of: resultWithOriginalLists),
+      from: spec(of: cluster), to: spec(of: resultWithOriginalLists),
       adding: addedMachines.flatMap(additions).map(\.edit), at: document.anchor)
     return [edits, endpointEdits].allJoined
   }

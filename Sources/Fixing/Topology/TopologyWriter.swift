@@ -44,6 +44,9 @@ struct TopologyWriter {
     if isWhole, rewritten != nil, let exact = edit(from: inPlace, test: .outline) {
       candidates.append(exact)
     }
+    if isWhole, let mixed = edit(from: editsKeepingCounts, test: .outline, isRewritten: true) {
+      candidates.append(mixed)
+    }
     if let rewrite = edit(from: rewritten, test: minimumTest, isRewritten: true) {
       candidates.append(rewrite)
     }
@@ -157,16 +160,24 @@ struct TopologyWriter {
   /// The edits that keep the form in which the file lists its machines, or `nil` if a change cannot be
   /// written that way.
   private var inPlaceEdits: [TextEdit]? {
+    let sharesEndpoint = option.changes.contains(.shareEndpoint)
+    return [
+      machineEdits(in: [.nodes, .members, .balancers]), endpointEdits, backendEdits,
+      sharesEndpoint ? sharedEndpointEdits : [],
+    ].allJoined
+  }
+
+  /// Returns the edits to some lists of machines, in their present form, or `nil` if a change cannot be
+  /// written that way.
+  func machineEdits(in lists: [MachineEdit.List]) -> [TextEdit]? {
     var changes: [MachineEdit.List: [MachineEdit]] = [:]
-    var settings: [[TextEdit]?] = [endpointEdits, backendEdits]
     for change in netChanges {
       switch change {
-      // `settings` already covers the first two, and the rules' fixes cover `.start`.
-      case .completeBackends, .listMembers, .start: break
+      // These change settings, not machines.
+      case .completeBackends, .listMembers, .shareEndpoint, .start: break
       case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .leaseLocally,
         .promote, .assumeDedicatedMachines, .addStackedMembers, .addControlPlane:
         return nil
-      case .shareEndpoint: settings.append(sharedEndpointEdits)
       case .forget(let member): changes[.members, default: []].append(MachineEdit(.remove, member))
       case .place(let machine, let to):
         changes[machine.list, default: []].append(
@@ -187,8 +198,8 @@ struct TopologyWriter {
     }
 
     let level = netChanges.firstResult(\.machine).flatMap(level(of:))
-    let machineEdits = editor.edits(changes, at: document.anchor, level: level)
-    return ([machineEdits] + settings).allJoined
+    return editor.edits(
+      changes.filter { lists.contains($0.key) }, at: document.anchor, level: level)
   }
 
   private var sharedEndpointEdits: [TextEdit]? {
