@@ -20,7 +20,8 @@ package struct PlannedSpec {
     // The weaknesses of a plan that misses a goal are not as planned.
     let accepted =
       plan.isFeasible ? PlanEvaluation(placement, plan.request).findings(in: .prod) : []
-    return Array((PlanSuppressions.comments(on: accepted, isInSpec: true) + text(plan)).utf8)
+    return Array(
+      (PlanSuppressions.comments(on: accepted, of: plan, isInSpec: true) + text(plan)).utf8)
   }
 
   /// Returns the spec. With `emitted`, it also lists the generated files and uses their addresses.

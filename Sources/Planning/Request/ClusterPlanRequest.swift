@@ -10,6 +10,8 @@ package enum ClusterPlanRequest {
     package var survive: [Requirements.Survive] = []
     /// Whether an availability is required on the command line.
     package var hasAvailability = false
+    /// Whether the command line gives failure rates.
+    package var hasFailureRates = false
     /// Whether the plan should change as little as possible. It then has the goals of `improve`.
     package var isFewestChanges = false
     /// Whether the cluster is to be emitted as it is, so that no goal or zone is added.
@@ -40,8 +42,11 @@ package enum ClusterPlanRequest {
     copyLayout(of: &request, cluster)
     let whole = Placement(zones: Array(request.present.values))
     if goals.isFewestChanges { request.existingEvenMemberCount = whole.members }
-    guard goals.survive.isEmpty, !goals.hasAvailability, !goals.isAsWritten else { return request }
-    if request.survive.isEmpty, request.unavailability == nil {
+    let plansForAvailability = request.canComputeAvailability(with: goals)
+    let hasGoalFlag = !goals.survive.isEmpty || (goals.hasAvailability && plansForAvailability)
+    guard !hasGoalFlag, !goals.isAsWritten else { return request }
+
+    if request.survive.isEmpty, !plansForAvailability {
       assumeGoals(for: &request, assessment)
       if !goals.isFewestChanges { forbidShrinking(&request, below: whole) }
     } else if goals.isFewestChanges, assessment.toleranceGoals?.isRequirement == false {

@@ -78,7 +78,7 @@ package enum ServerPlanRequest {
       }
       request.zones.sort { fastServers(in: $0) > fastServers(in: $1) }
     }
-    if request.survive.isEmpty, request.unavailability == nil, !goals.hasAvailability {
+    if request.survive.isEmpty, !request.canComputeAvailability(with: goals) {
       request.assumed = [request.goal(losingOne: FailureClass.machine.name)]
       request.survive = request.assumed
     }
@@ -176,10 +176,17 @@ extension PlanRequest {
   /// Gives a request without a goal the default ones: to survive the loss of a machine, and of a failure domain if
   /// there are enough. A limit of fewer than three machines rules out both.
   package mutating func assumeGoalsIfNone() {
-    guard survive.isEmpty, unavailability == nil, min(maxMembers, maxNodes) >= 3 else { return }
+    guard survive.isEmpty, !canComputeAvailability(), min(maxMembers, maxNodes) >= 3 else { return }
     assumed = ([FailureClass.machine.name] + (zones.count >= 3 ? [level] : [])).map(
       goal(losingOne:))
     survive = assumed
+  }
+
+  /// Returns whether an availability is required, and there are failure rates to compute it from. Only then
+  /// can it replace the default goals. `goals` has the flags that are not yet part of the request.
+  func canComputeAvailability(with goals: ClusterPlanRequest.Goals = .init()) -> Bool {
+    (unavailability != nil || goals.hasAvailability)
+      && (assumptions != nil || goals.hasFailureRates)
   }
 
   /// Returns the goal of surviving one failure of a type.

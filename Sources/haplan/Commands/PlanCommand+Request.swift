@@ -31,6 +31,7 @@ extension PlanCommand {
     var goals = ClusterPlanRequest.Goals()
     goals.survive = survive
     goals.hasAvailability = availability != nil
+    goals.hasFailureRates = !assume.isEmpty
     goals.isFewestChanges = fewestChanges
     goals.isAsWritten = asWritten
     goals.virtualAddress = virtualAddress
