@@ -127,7 +127,7 @@ struct TableDocument {
       case .json: ["table", "-o", "json"]
       case .page, .document: ["table", "-o", "html"]
       }
-    let command = SuggestedCommand(words + ["--output-file", path], input: options.commandInput)
+    let command = options.reviewCommand(words + ["--output-file", path])
     return "if the cluster is gone, run `\(command.text)`"
   }
 
@@ -156,7 +156,7 @@ struct TableDocument {
   }
 
   private var updateCommand: String {
-    SuggestedCommand(["table", "--update", path], input: options.commandInput).text
+    options.reviewCommand(["table", "--update", path]).text
   }
 
   private func staleFacts() -> [String] {

@@ -11,6 +11,13 @@ extension Options {
     SuggestedCommand(words + checkFlags, input: commandInput)
   }
 
+  /// Returns a `table` or `report` command that has the requirements and the failure rates of this run.
+  package func reviewCommand(_ words: [String]) -> SuggestedCommand {
+    let rates = failureRates.map { "\($0)=\($1.unavailability)" }.sorted()
+    return SuggestedCommand(
+      words + surviveFlags + rates.flatMap { ["--assume", $0] }, input: commandInput)
+  }
+
   /// The arguments with which another command reads the same input.
   package var commandInput: CommandInput {
     // The order of the paths changes no result, so it must not change the command.
@@ -54,8 +61,10 @@ extension Options {
     return flags + live.flags
   }
 
+  private var surviveFlags: [String] { survive.flatMap { ["--survive", $0.failures.described] } }
+
   private var checkFlags: [String] {
-    var flags = survive.flatMap { ["--survive", $0.failures.described] }
+    var flags = surviveFlags
     if let kubernetesVersion { flags += ["--kubernetes-version", kubernetesVersion] }
     if !selected.isEmpty { flags += ["--select", selected.sorted().joined(separator: ",")] }
     if !ignored.isEmpty { flags += ["--ignore", ignored.sorted().joined(separator: ",")] }

@@ -44,6 +44,10 @@ struct APIServerPortClosed: Rule {
       if let index = causes.firstIndex(of: cause) {
         found[index].related.append(.init("also here", at: flag.valueSpan))
         found[index].failingInvocations.append(elector.invocation)
+        // One address for all nodes would make that API server a single point of failure.
+        if listener.address != nil {
+          found[index].help = Self.help(target: "the --bind-address of each node's own API server")
+        }
         continue
       }
       var violation = Violation(
@@ -51,13 +55,16 @@ struct APIServerPortClosed: Rule {
           + (listener.address.map { "only on \($0)" } ?? "on port \(listener.port)"),
         at: flag.valueSpan)
       violation.related = listener.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
-      violation.help =
-        "point the kubeconfig's `server` or --master at \(listener.address ?? "port \(listener.port)")"
+      violation.help = Self.help(target: listener.address ?? "port \(listener.port)")
       violation.failingInvocations = [elector.invocation]
       found.append(violation)
       causes.append(cause)
     }
     return found
+  }
+
+  private static func help(target: String) -> String {
+    "point the kubeconfig's `server` or --master at \(target)"
   }
 
   /// Returns the index of the API server at `url`. A loopback address refers to the local one.
