@@ -14,6 +14,8 @@ package struct Comparison {
     package let report: CheckReport
     /// The path prefix that distinguishes this side's files from the other's.
     let root: String
+    /// Whether the side is an earlier commit, which nobody can repair.
+    package var isHistory = false
     let settings: RuleSettings
     private var clustersByFile: [FileID: [Cluster]] = [:]
     /// The findings, by the result of `cluster(of:)`.
@@ -99,6 +101,8 @@ package struct Comparison {
     let unreadable = pairs.filter { $0.after == nil && hasFile($0.before, among: broken) }.map(
       \.name)
     pairs.removeAll { $0.after == nil && unreadable.contains($0.name) }
+    let repairs = RepairedFiles(from: base, to: head)
+    pairs.removeAll { repairs.preventsComparing($0.before, with: $0.after) }
     let uncompared = UncomparedFiles.changed(from: base, to: head)
     let described = Set(
       (base.reading.describedClusters + head.reading.describedClusters).map(ObjectIdentifier.init))
@@ -117,23 +121,40 @@ package struct Comparison {
       entry.isCounted = !(entry.isUnchanged && isPartlyRead && !uncompared.isEmpty)
       return entry
     }
-    let files = FindingChanges(
-      base: base, baseName: nil, head: head, headName: nil,
-      acceptance: Acceptance(base: base, nil, head: head, nil))
-    if !files.new.isEmpty || !files.gone.isEmpty {
-      var entry = DiffReport.Entry(
-        name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
-        facts: [],
-        newFindings: files.new, gone: files.gone)
-      entry.acceptance = head.acceptance(of: files.new, in: nil)
-      entries.append(entry)
-    }
+    if let entry = entryOutsideClusters(besides: repairs) { entries.append(entry) }
+
     var report = DiffReport(entries: entries)
     report.unreadable = unreadable
-    report.uncompared = uncompared
-    report.hasProblems = !base.report.problems.isEmpty || !head.report.problems.isEmpty
+    report.repaired = repairs.problems
+    report.uncompared = (repairs.problems.map(\.path) + uncompared).uniqued
+    report.problems = [ownProblemsOfBase, head.report.problems].filter { !$0.isEmpty }
     report.isStrict = head.reading.options.isStrict
     return report
+  }
+
+  /// The problems of the base that the user can fix, and that the head does not repeat.
+  private var ownProblemsOfBase: ProblemReport {
+    func identity(of item: ProblemReport.Problem, in side: Side) -> [Substring] {
+      [side.relativePath(item.path), item.problem.message[...]]
+    }
+    let shared = Set(head.reading.problems.map { identity(of: $0, in: head) })
+    let own = base.reading.problems.filter { !shared.contains(identity(of: $0, in: base)) }
+    return ProblemReport(problems: base.isHistory ? [] : own, files: base.reading.files)
+  }
+
+  /// Returns the changes to the findings that belong to no cluster, if there are any.
+  private func entryOutsideClusters(besides repairs: RepairedFiles) -> DiffReport.Entry? {
+    let changes = FindingChanges(
+      base: base, baseName: nil, head: head, headName: nil,
+      acceptance: Acceptance(base: base, nil, head: head, nil))
+    let new = changes.new.filter { !repairs.contains($0.finding.span.file) }
+    if new.isEmpty, changes.gone.isEmpty { return nil }
+
+    var entry = DiffReport.Entry(
+      name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
+      facts: [], newFindings: new, gone: changes.gone)
+    entry.acceptance = head.acceptance(of: new, in: nil)
+    return entry
   }
 
   /// Returns whether a cluster of the base has one of these files of the head.

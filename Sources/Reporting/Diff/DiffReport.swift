@@ -275,8 +275,10 @@ package struct DiffReport {
   /// Whether anything got worse.
   package var isWorse: Bool { entries.contains { $0.isWorse } }
 
-  /// Whether an input has a problem, on either side.
-  package var hasProblems = false
+  /// The input problems that fail the run, for each side that has some.
+  package var problems: [ProblemReport] = []
+  /// The input problems that only an earlier commit has. Their files are among the `uncompared`.
+  package var repaired: [ProblemReport.Problem] = []
   /// Whether a changed file that was not compared fails the run.
   package var isStrict = false
 
@@ -285,7 +287,7 @@ package struct DiffReport {
 
   /// The result of this comparison.
   package var outcome: Outcome {
-    if hasProblems { return .incomplete }
+    if !problems.isEmpty { return .incomplete }
     return isWorse || (isStrict && !uncompared.isEmpty) ? .failed : .passed
   }
 

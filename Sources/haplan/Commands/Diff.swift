@@ -70,15 +70,22 @@ struct Diff: ClusterCommand {
       case .markdown: DiffMarkdown.render(report)
       case .json: DiffJSON.form.render(report)
       }
-    for side in [base, head] where !side.report.problems.isEmpty {
-      Output.printDiagnostics(side.report.problems)
-    }
+    if let commit = ends?.base { printRepairs(report.repaired, since: commit) }
+    for problems in report.problems { Output.printDiagnostics(problems) }
     try Output.deliver(bytes, to: request.outputFile)
 
     switch report.outcome {
     case .passed: return
     case .failed: throw ExitStatus.found
     case .incomplete: throw ExitStatus.impossible
+    }
+  }
+
+  private func printRepairs(_ problems: [ProblemReport.Problem], since commit: String) {
+    for item in problems {
+      Output.notice(
+        "\(commit.prefix(12)): \(item.path) is invalid in this revision (\(item.problem.message)), "
+          + "so its cluster was not compared")
     }
   }
 
@@ -121,10 +128,9 @@ struct Diff: ClusterCommand {
     }
     for notice in notices { Output.notice(notice) }
 
-    return (
-      Comparison.Side(old, options: request.options, root: "."),
-      Comparison.Side(new, options: try withBaseline(request.options), root: ".")
-    )
+    var base = Comparison.Side(old, options: request.options, root: ".")
+    base.isHistory = true
+    return (base, Comparison.Side(new, options: try withBaseline(request.options), root: "."))
   }
 
   private func reading(at commit: String, _ request: InputRequest) throws(Refusal) -> Reading {

@@ -12,7 +12,7 @@ extension WorkflowTests {
     // Each run ends with the whole life of an acceptance, whatever the random steps have covered.
     let steps = (1...20).map { _ in (random.pick(Gate.Step.allCases), random.below(3)) }
     let ending: [Gate.Step] = [
-      .fix, .commit, .shrink, .accept, .commit, .breakLease, .followAdvice, .expire,
+      .fix, .commit, .shrink, .accept, .commit, .breakLease, .followAdvice, .expire, .repairSyntax,
     ]
     for (step, index) in steps + ending.map({ ($0, 0) }) {
       try gate.take(step, on: index, using: &random)
@@ -24,7 +24,8 @@ extension WorkflowTests {
 /// A repository whose clusters must survive one machine, and its last commit.
 private struct Gate {
   enum Step: CaseIterable {
-    case shrink, makeEven, breakLease, followAdvice, fix, accept, expire, commit, updatePage
+    case shrink, makeEven, breakLease, followAdvice, fix, accept, expire, commit, updatePage,
+      repairSyntax
   }
 
   private var repository: TeamRepository
@@ -49,6 +50,7 @@ private struct Gate {
     case .accept: spec = try accept(spec)
     case .expire: if spec.isAccepted { spec.acceptedUntil = TeamSpec.past }
     case .updatePage: try verifyTable(of: spec)
+    case .repairSyntax: try commitSyntaxErrorAndRepair(of: spec)
     case .commit: break
     }
     repository.specs[index] = spec
@@ -62,6 +64,18 @@ private struct Gate {
     try repository.saveSpecs()
     try repository.directory.commit()
     committed = repository.specs
+  }
+
+  /// The commit that breaks a spec fails, and the one that repairs it passes.
+  private mutating func commitSyntaxErrorAndRepair(of spec: TeamSpec) throws {
+    let lastCommit = ["diff", "--rev", "HEAD^...HEAD"]
+    try repository.directory.write(spec.path, spec.text + "x-notes: {unclosed\n")
+    try repository.directory.commit()
+    #expect(try repository.run(lastCommit).status == 2)
+
+    try commit()
+    let repair = try repository.run(lastCommit)
+    #expect(repair.status == 0 && repair.stdout.contains("not compared"), "\(repair)")
   }
 
   /// Runs the README's command, or extends an acceptance by hand.
