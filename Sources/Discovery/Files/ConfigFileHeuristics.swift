@@ -47,7 +47,7 @@ package enum ConfigFileHeuristics {
         return mark.reason
       }
     }
-    let isEncrypted = encryptionPrefixes.contains { bytes.starts(with: $0.utf8) }
+    let isEncrypted = Encryption.header(in: bytes) != nil
     guard isBinary && TextEncoding.utf8(bytes) == nil || isEncrypted, isName(name),
       !path.split(separator: "/").contains(where: { ["group_vars", "host_vars"].contains($0) })
     else { return nil }
@@ -60,10 +60,5 @@ package enum ConfigFileHeuristics {
     ("<html", "is an HTML page"),
     ("{\\rtf", "is rich text (RTF), not plain text"), ("404", "contains an HTTP 404 error message"),
     ("<?xml", "is XML"), ("version https://git-lfs", "is a Git LFS pointer (run `git lfs pull`)"),
-  ]
-
-  /// The prefixes of files that are encrypted with ansible-vault, git-crypt or age.
-  private static let encryptionPrefixes = [
-    "$ANSIBLE_VAULT;", "\0GITCRYPT\0", "-----BEGIN AGE ENCRYPTED FILE-----", "age-encryption.org/",
   ]
 }

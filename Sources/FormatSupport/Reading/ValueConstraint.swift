@@ -38,10 +38,17 @@ package struct ValueConstraint: Sendable {
       return InputProblem(
         "\(program) expects \(name) after `\(word.text)`\(consequence)", word.span)
     }
-    guard !acceptsValue(value.text), !Self.containsPlaceholder(value.text) else { return nil }
+    let isPlaceholder = Self.containsPlaceholder(value.text) || Self.isVariableName(value.text)
+    guard !acceptsValue(value.text), !isPlaceholder else { return nil }
     return InputProblem(
       "\(program) expects \(name) for `\(word.text)`, not `\(value.text.prefix(60))`\(consequence)",
       value.span)
+  }
+
+  /// Whether `text` is written like `CHECK_FALL`, which is no typo of a number or a keyword.
+  private static func isVariableName(_ text: String) -> Bool {
+    text.utf8.first?.isUppercase == true && text.hasSubstring("_")
+      && text.utf8.allSatisfy { $0.isNamePart && !$0.isLowercase }
   }
 
   /// Whether `text` contains a variable, a placeholder or an ellipsis.

@@ -5,7 +5,7 @@ internal import Syntax
 /// The facts of a table without its wording. They are embedded in a comment, so that the table can
 /// be checked after a new release or a user rewords it.
 package struct TableFacts {
-  static let opening = "<!-- haplan facts v1"
+  static let opening = GeneratedTable.factsPrefix + "1"
   static let closing = "-->"
   /// The start of a line that records the result of a requirement.
   static let requirement = "requirement "

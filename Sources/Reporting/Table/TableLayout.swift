@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// The version of a table's layout, recorded in the comment that opens the table and in JSON reports.
 ///
 /// `table --check --exact` compares bytes only for the current layout. Raise `current` in any release
@@ -8,7 +10,7 @@ struct TableLayout: Equatable {
   /// The layout of tables written before layouts were numbered.
   static let first = TableLayout(number: 1)
 
-  private static let prefix = "<!-- haplan table v"
+  private static let prefix = GeneratedTable.openingPrefix
 
   let number: Int
 

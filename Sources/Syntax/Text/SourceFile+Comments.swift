@@ -79,7 +79,9 @@ private struct CommentSyntax {
 
       if let block, bytes.starts(with: blockOpening, in: textStart..<line.upperBound) {
         let start = textStart + blockOpening.count
-        guard let end = ByteSearch.firstIndex(of: block.close, in: bytes, from: start) else {
+        // A table quotes flags, but is not config, so it counts as one long comment.
+        let lastPart = GeneratedTable.startOfFacts(ofTableAt: textStart, in: bytes) ?? start
+        guard let end = ByteSearch.firstIndex(of: block.close, in: bytes, from: lastPart) else {
           break  // An unclosed comment leaves the rest of the file as it is.
         }
         comments.append(start..<end)

@@ -219,6 +219,7 @@ public struct Placeholder: Hashable, Sendable {
     "IP", "ADDRESS", "ADDR", "HOST", "HOSTNAME", "NAME", "URL", "PORT", "ENDPOINT", "ENDPOINTS",
     "VIP", "DOMAIN", "YOUR", "CHANGE", "REPLACE", "SERVER", "SERVERS", "CLUSTER", "TOKEN", "ME",
     "STATE", "PRIORITY", "INTERFACE", "IFACE", "PASSWORD", "VERSION", "CIDR", "SUBNET",
+    "INTERVAL", "TIMEOUT", "DURATION", "DEADLINE", "PERIOD", "DELAY",
   ]
 
   /// Matches an uppercase word that names a missing value, such as `INTERNAL_IP`, `MASTER1IP`,

@@ -142,11 +142,11 @@ package final class VariableFiles {
 
   private func read(_ file: SourceFile) -> DataNode? {
     texts[file.id] = file
-    if file.bytes.starts(with: "$ANSIBLE_VAULT".utf8) {
+    if let header = Encryption.header(in: file.bytes) {
       missingFacts.append(
         MissingFact(
           about: "cluster", fact: "variables", message: "\(file.path) is encrypted",
-          span: Span(file.id, 0, 14)))
+          span: file.span(header)))
       return nil
     }
     let parsed = FormatInput(parsing: file).documents
