@@ -82,7 +82,7 @@ enum NginxFixtures {
     #expect(checks.map(\.kind.isStated) == [true, true, false])
     #expect(checks.map(\.fall.value) == [3, 3, 1])
     #expect(checks[0].fall.span.map { read.file.text($0) } == "3")
-    #expect(checks.map(\.detection) == [3000, 3000, 1000])
+    #expect(checks.map(\.detection) == [1000, 1000, 1000])
   }
 
   @Test func `one-line configs and CRLF are read`() throws {

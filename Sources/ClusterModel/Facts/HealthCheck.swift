@@ -71,10 +71,11 @@ public struct HealthCheck: Sendable {
   /// unknown or there is no check.
   ///
   /// The first failing check starts up to one interval late, each later one starts `retryInterval`
-  /// after the previous one ends, and each runs into its timeout.
+  /// after the previous one ends, and each runs into its timeout. With a passive check, the failures
+  /// overlap, and each client moves on after one timeout.
   public var detection: Int64? {
     guard let kind = kind.value, kind != .none, let interval = interval.value,
-      let fall = fall.value,
+      let fall = kind == .passive ? 1 : fall.value,
       let retry = retryInterval.map(\.value) ?? interval, let wait = timeout.map(\.value) ?? 0,
       fall > 0, [interval, retry, wait].allSatisfy({ 0...Self.maximumDuration ~= $0 }),
       fall <= Self.maximumCount
@@ -101,7 +102,8 @@ public struct HealthCheck: Sendable {
 
   /// Whether the config sets any of the values that determine `detection`.
   public var isTimingStated: Bool {
-    interval.isStated || fall.isStated || retryInterval?.isStated == true
+    if kind.value == .passive { return interval.isStated }
+    return interval.isStated || fall.isStated || retryInterval?.isStated == true
       || timeout?.isStated == true
   }
 }

@@ -19,14 +19,35 @@ extension Comparison {
     }
   }
 
+  /// Without a known load balancer, the figures omit the clients' path to the API. A first VIP brings that
+  /// path into them, so it is no regression if the VIP ignores a crash of its node's API server or etcd member.
+  static func excusingFirstVIP(
+    _ facts: [DiffReport.Fact], _ before: Cluster, _ after: Cluster
+  ) -> [DiffReport.Fact] {
+    let hadNoBalancer = before.balancers.allSatisfy { $0.kind == .nodeLocal }
+    guard hadNoBalancer, after.balancers.contains(where: { $0.vip != nil }) else { return facts }
+
+    return excusing(facts) { fact in
+      let isOfClients = [.apiWrite, .controlPlane].contains(fact.service)
+      let isTotal = [.singlePointsOfFailure, .downtimeMinutesPerYear].contains(fact.metric)
+      return isOfClients && ([.apiServer, .etcdMember].contains(fact.failureClass) || isTotal)
+    }
+  }
+
   /// Losing a spare component is not a regression, unless another figure also gets worse.
   static func excusingSpares(_ facts: [DiffReport.Fact]) -> [DiffReport.Fact] {
-    func isSpare(_ fact: DiffReport.Fact) -> Bool {
+    excusing(facts) { fact in
       fact.metric == .tolerance && fact.after.number ?? 0 >= 1
         && [.apiServer, .controllerManager, .scheduler, .loadBalancer, .etcdMember].contains(
           fact.failureClass)
     }
-    guard facts.allSatisfy({ $0.direction != .worse || isSpare($0) }) else { return facts }
+  }
+
+  /// Turns the regressions into neutral changes, if all of them are harmless.
+  private static func excusing(
+    _ facts: [DiffReport.Fact], ifAll isHarmless: (DiffReport.Fact) -> Bool
+  ) -> [DiffReport.Fact] {
+    guard facts.allSatisfy({ $0.direction != .worse || isHarmless($0) }) else { return facts }
     return facts.map { fact in
       var fact = fact
       if fact.direction == .worse { fact.direction = .changed }

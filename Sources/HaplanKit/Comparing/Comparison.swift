@@ -184,6 +184,7 @@ package struct Comparison {
     var hidden: HiddenFindings?
     if let before, let after, let old, let new {
       facts = Self.excusingNewCertificates(Self.facts(old.figures, new.figures), before, after)
+      facts = Self.excusingFirstVIP(facts, before, after)
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
       facts += removedHolder(before, after)

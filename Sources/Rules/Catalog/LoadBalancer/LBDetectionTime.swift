@@ -105,8 +105,11 @@ struct LBDetectionTime: Rule {
       guard let first = checks.first else { return nil }
       let check = first.check
       let seconds = DetectionLimit.text(excess.detection)
+      // A connect timeout does not detect a hung process that still accepts connections.
+      let isPassive = check.kind.value == .passive
+      let state = isPassive ? "an unreachable" : "a hung"
       var violation = Violation(
-        "\(checks.names) \(checks.isSingular ? "takes" : "take") up to \(seconds) to detect a hung API "
+        "\(checks.names) \(checks.isSingular ? "takes" : "take") up to \(seconds) to detect \(state) API "
           + "server, so \(excess.effect)",
         at: check.interval.span ?? check.fall.span ?? check.timeout?.span ?? check.span)
       violation.label = "marked down after up to \(seconds)"
@@ -125,12 +128,12 @@ struct LBDetectionTime: Rule {
       violation.subject = first.subject
       let quick = view.loadBalancerChecks.filter { item in
         item.check.detection != nil && limit.exceeded(by: item.check) == nil
-          && item.check.kind.value == check.kind.value && check.kind.value != .passive
+          && item.check.kind.value == check.kind.value && !isPassive
       }
       let model = (quick.first { $0.balancer == first.balancer } ?? quick.first)?.check
       if model != nil { violation.help = "use the same timings as the faster health checks" }
       let changes = fasterTimings(checks, like: model, view.cluster)
-      let usual = check.kind.value == .passive ? "lower the timeout to 2s" : "probe every second"
+      let usual = isPassive ? "lower the timeout to 2s" : "probe every second"
       if !changes.isEmpty {
         violation.setFix(
           model == nil ? usual : "match the faster health checks", safety: .unsafe, changes)
@@ -225,7 +228,7 @@ struct LBDetectionTime: Rule {
     let failures = "detection requires \(fall == 1 ? "1 failure" : "\(fall) consecutive failures")"
     let each = fall == 1 ? "which takes" : "each taking"
     if check.kind.value == .passive {
-      return "\(failures), \(each) \(interval) (the connect timeout)"
+      return "a client waits \(interval) (the connect timeout) before the next backend is tried"
     }
     let wait = (check.timeout?.value).map { " plus a \(DetectionLimit.text($0)) timeout" } ?? ""
     guard let retry = check.retryInterval?.value else {
