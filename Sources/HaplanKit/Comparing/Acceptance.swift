@@ -81,7 +81,8 @@ struct Acceptance {
     case .singlePointsOfFailure, .downtimeMinutesPerYear: return explains(lossOf: .domain(""))
     case .status, .missing: return finding.severity == .error
     case .latestSeconds:
-      return [.leaderElection, .etcdTiming, .requirements].contains(finding.category)
+      return [.leaderElection, .etcdTiming].contains(finding.category)
+        || finding.risk.type == Risk.slowTakeover.type
     case .voters, .nodesFound, .membersFound, .balancersFound, .memberZone, .cluster, .profile,
       .unreadKey, .rules,
       .requirement, .limit:

@@ -11,6 +11,9 @@ package struct Risk: Hashable, Sendable {
   /// A measure that grows as the fault gets worse. Only those of one rule and type are comparable.
   package private(set) var extent: Int
 
+  /// The risk of a `controllerTakeover` requirement that is not met.
+  package static let slowTakeover = Risk("controllerTakeover")
+
   /// Creates a risk whose extent is the number of `names`, unless it is given.
   package init(_ type: String = "", names: [String] = [], extent: Int? = nil) {
     self.type = type

@@ -33,7 +33,7 @@ extension RequirementOutcome {
           + (entry.service == .controlPlane ? "" : " for \(entry.service.rawValue)"))
     case .maintenance: Risk("duringMaintenance")
     case .availability: Risk("availability")
-    case .takeover: Risk("controllerTakeover")
+    case .takeover: .slowTakeover
     case .certificateOrBackup(let result): Risk(result.key)
     case .unread(let key): Risk(key)
     }
