@@ -59,11 +59,13 @@ package enum InitTemplate: String, CaseIterable, Sendable {
             entry: haplan check --allow-empty .
             language: system
             pass_filenames: false
+            always_run: true
           - id: haplan-diff
             name: haplan diff
             entry: haplan diff --rev HEAD
             language: system
             pass_filenames: false
+            always_run: true
 
     """
   }
