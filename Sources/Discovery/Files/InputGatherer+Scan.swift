@@ -55,6 +55,7 @@ extension InputGatherer {
   ) {
     guard var entries = entries(of: directory, depth: depth) else { return }
     if depth > 0, isLinkedWorktree(directory, entries) { return }
+    if depth > 0, Self.isVirtualenv(entries) { return skipVirtualenv(directory) }
     if depth > 0, isKubespray(directory, entries) {
       skipInstallerSources(of: directory, in: &entries)
     }
@@ -140,7 +141,30 @@ extension InputGatherer {
     guard entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
       let text = try? tree.read("\(directory)/.git", limit: 4096)
     else { return false }
-    return ByteSearch.contains("/worktrees/", in: text)
+
+    // A submodule of a worktree is further down, in `.git/worktrees/NAME/modules/`.
+    let components = String(decoding: text, as: UTF8.self).split(separator: "/")
+    return components.dropLast().last == "worktrees"
+  }
+
+  private static func isVirtualenv(_ entries: [System.Entry]) -> Bool {
+    entries.contains { $0.name == "pyvenv.cfg" }
+  }
+
+  /// Adds a notice if the virtualenv was created in a directory that also holds the user's config.
+  private mutating func skipVirtualenv(_ directory: String) {
+    var budget = Self.maxIgnoredFilesRead
+    guard containsConfig(directory, budget: &budget) else { return }
+    list.notices.append(
+      "skipped \(directory): it is a Python virtualenv; pass the path explicitly to check it")
+  }
+
+  /// Returns a directory's entries, without those that Python manages if it is a virtualenv.
+  private static func withoutPythonPackages(_ entries: [System.Entry]) -> [System.Entry] {
+    guard isVirtualenv(entries) else { return entries }
+
+    let installed = ["pyvenv.cfg", "bin", "include", "lib", "lib64", "share", "Lib", "Scripts"]
+    return entries.filter { !installed.contains($0.name) }
   }
 
   /// Returns whether a directory is a copy of kubespray. Release 2.28 renamed the role with its defaults.
@@ -235,7 +259,7 @@ extension InputGatherer {
     budget -= 1
     if let entries = try? tree.list(path) {
       return depth < 8
-        && entries.contains { entry in
+        && Self.withoutPythonPackages(entries).contains { entry in
           budget > 0
             && (entry.kind == .directory && !Self.isAlwaysSkipped(entry.name, in: path)
               || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
