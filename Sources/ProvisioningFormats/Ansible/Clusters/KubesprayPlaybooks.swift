@@ -28,6 +28,7 @@ extension KubesprayReader {
     readEndpoint(access)
     readRoleVariables(playbooks.playVariables)
     addServerSettings(access)
+    part.stated.uncheckedTemplates += access.unreadServers.uniqued(by: \.path)
     addUnits(access.units)
     if controlPlane.count > 1, part.balancers.isEmpty { readBalancers(access, playbooks) }
   }

@@ -20,6 +20,8 @@ struct PlaybookAccess {
   private(set) var balancers: [Installed] = []
   /// The kubeadm, k3s and RKE2 configs of the control-plane nodes.
   private(set) var servers: [Installed] = []
+  /// The templates of k3s and RKE2 server configs whose settings could not be read.
+  private(set) var unreadServers: [UncheckedTemplate] = []
   /// The units, manifests and config files of etcd and the Kubernetes components.
   private(set) var units: [Installed] = []
   private(set) var clients: [APIClient] = []
@@ -78,6 +80,9 @@ struct PlaybookAccess {
         let config = config(rendering, of: step, for: host, id: step.file.id)
         purposes[key] = Purpose.of(config, isServer: isServer)
         addAddresses(of: config, step, isServer: isServer)
+        if isServer, step.writesServerConfig, let unread = config.unreadServerConfig {
+          unreadServers.append(unread)
+        }
       }
       purpose = max(purpose, purposes[key] ?? .other)
     }

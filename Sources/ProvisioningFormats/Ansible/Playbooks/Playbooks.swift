@@ -13,6 +13,8 @@ final class Playbooks {
     let scope: PlayScope
     let context: PlayContext
     let variables: PlainVariables
+    /// Whether the step writes the config file of k3s or RKE2, or a drop-in for it.
+    let writesServerConfig: Bool
 
     var span: Span { node?.span ?? file.span }
 
@@ -198,21 +200,36 @@ final class Playbooks {
         starts.append((command, scope))
       }
       // The scan itself reads a file that needs no rendering.
-      guard files.mayConcernAPI(file), TemplateScan.isName(file.name) || file.bytes.contains("{{")
-      else { continue }
+      guard TemplateScan.isName(file.name) || file.bytes.contains("{{") else { continue }
+      let isServerConfig = writesServerConfig(task, scope)
+      guard isServerConfig || files.mayConcernAPI(file) else { continue }
+
       let written = TemplateScan.isName(file.name) ? PathName.stem(file.name) : file.name
       let isMainConfig = task.argument("dest") == HAProxyConfig.mainPath
-      add(file, nil, named: isMainConfig ? HAProxyConfig.mainPath : written, scope)
+      add(
+        file, nil, named: isMainConfig ? HAProxyConfig.mainPath : written, scope,
+        isServerConfig: isServerConfig)
     }
   }
 
-  private func add(_ file: SourceFile, _ node: DataNode?, named name: String, _ scope: PlayScope) {
+  private func writesServerConfig(_ task: PlaybookFiles.Task, _ scope: PlayScope) -> Bool {
+    guard let written = task.argument("dest"), let host = scope.hosts.names.first else {
+      return false
+    }
+    let path = context.variables(of: scope).substituting(written, for: host) ?? written
+    return ["k3s", "rke2"].contains { path.hasPrefix("/etc/rancher/\($0)/config.yaml") }
+  }
+
+  private func add(
+    _ file: SourceFile, _ node: DataNode?, named name: String, _ scope: PlayScope,
+    isServerConfig: Bool = false
+  ) {
     let span = node?.span ?? file.span
     let identity = TaskIdentity(span, in: scope, factCount: context.factCount)
     guard knownSteps.insert(identity).inserted else { return }
     steps.append(
       Step(
         name: name, file: file, node: node, scope: scope, context: context,
-        variables: context.variables(of: scope)))
+        variables: context.variables(of: scope), writesServerConfig: isServerConfig))
   }
 }

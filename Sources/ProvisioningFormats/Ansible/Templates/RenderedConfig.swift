@@ -83,6 +83,12 @@ struct RenderedConfig {
     parts.first { $0.format == .kubeadm && $0.isWhole || $0.format == .k3s && !$0.flagSets.isEmpty }
   }
 
+  /// The place that keeps a k3s or RKE2 config from being read at all.
+  var unreadServerConfig: UncheckedTemplate? {
+    let place = obstacle?.place ?? (serverConfig == nil ? unknownBlock : nil)
+    return place.map { unchecked(at: $0, isPartly: false) }
+  }
+
   /// The unit, manifest or config file of one component.
   var unit: ClusterFragment? { parts.first(where: \.startsComponent) }
 
