@@ -43,6 +43,28 @@ extension Comparison {
     return [fact("load balancers and VIP holders found", counts.map { "\($0)" })]
   }
 
+  /// Returns whether the verdict, or the tolerance for a failure-domain type, is no longer known.
+  static func hasNewUnknown(
+    from old: (cluster: Cluster, figures: ClusterFigures), to new: ClusterFigures
+  ) -> Bool {
+    if old.figures.hasVerdict, !new.hasVerdict { return true }
+    return old.cluster.levels.contains { level in
+      old.figures.working.tolerance(against: .domain(level)).proven != nil
+        && new.working.tolerance(against: .domain(level)).proven == nil
+    }
+  }
+
+  /// Withdraws the improvement of a figure that counts only the known failure domains.
+  static func withoutGain(_ fact: DiffReport.Fact) -> DiffReport.Fact {
+    let isTotal = [.singlePointsOfFailure, .downtimeMinutesPerYear].contains(fact.metric)
+    guard isTotal, fact.direction == .better else { return fact }
+
+    var fact = fact
+    fact.direction = .changed
+    fact.after = DiffReport.Value(fact.after.text, spoken: fact.after.spoken)
+    return fact
+  }
+
   /// Returns a fact for each failure-domain type whose tolerance was known, and no longer is.
   static func unknownDomains(
     from old: (cluster: Cluster, figures: ClusterFigures),

@@ -189,6 +189,7 @@ package struct Comparison {
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
       facts += removedHolder(before, after)
       facts += Self.lossesOnceStarted(before, after, besides: facts)
+      if Self.hasNewUnknown(from: (before, old), to: new) { facts = facts.map(Self.withoutGain) }
       if !before.isObserved, !after.isObserved {
         let losses = Self.lossesOfEvidence(from: (before, old), to: (after, new))
         // A figure that only rises because it no longer covers the path to the API is no improvement.
@@ -362,6 +363,7 @@ package struct Comparison {
     }
     switch new.meaning {
     case .neither: return .changed
+    case .upperBound: return after > before ? .changed : .worse
     case .moreIsBetter: return after > before ? .better : .worse
     case .lessIsBetter: return after < before ? .better : .worse
     }

@@ -7,7 +7,11 @@ package struct ClusterFigures {
   /// One figure, with its labels and the direction that counts as better.
   package struct Figure {
     /// The direction in which a figure improves.
-    package enum Meaning { case moreIsBetter, lessIsBetter, neither }
+    package enum Meaning {
+      case moreIsBetter, lessIsBetter, neither
+      /// The true value may be lower, so only a decrease proves anything.
+      case upperBound
+    }
 
     package let metric: DiffReport.Metric
     package let subject: String?
@@ -149,7 +153,7 @@ package struct ClusterFigures {
         metric: .tolerance, subject: "\(Words.plural(of: row.failureClass)) that can be lost",
         service: service, failureClass: row.failureClass,
         value: .init(text, number: row.tolerance.limit.map { isAny ? .infinity : Double($0) }),
-        meaning: .moreIsBetter)
+        meaning: row.tolerance.proven == nil ? .upperBound : .moreIsBetter)
     }
     if let points = assessment.singlePointsOfFailure(of: service) {
       func listed(_ name: (Element) -> String) -> String {

@@ -52,7 +52,7 @@ package struct DiffReport {
     package var service: Service?
     package let failureClass: FailureClass?
     package let before: Value
-    package let after: Value
+    package var after: Value
     package var direction: Direction
     /// Whether the fact is worse, and a suppression that the change adds accepts that.
     package var isAccepted = false
@@ -67,6 +67,20 @@ package struct DiffReport {
       case .tolerance, .singlePointsOfFailure, .latestSeconds, .downtimeMinutesPerYear,
         .etcdTolerates, .status:
         return before.number == nil || after.number == nil || before.number == after.number
+      default: return false
+      }
+    }
+
+    /// Returns whether this is a tolerance that only repeats what another fact says about the nodes or etcd.
+    fileprivate func follows(from other: Fact) -> Bool {
+      guard metric == .tolerance, direction == other.direction, isAccepted == other.isAccepted,
+        let left = after.number, let otherLeft = other.after.number, left >= otherLeft
+      else { return false }
+
+      switch failureClass {
+      case .etcdMember: return other.metric == .etcdTolerates
+      case .machine, .apiServer, .controllerManager, .scheduler, .loadBalancer:
+        return other.failureClass == .node && other.service == service
       default: return false
       }
     }
@@ -217,7 +231,8 @@ package struct DiffReport {
       }
       // A service that is down has no figures, which its status already says.
       let stopped = Set(self.facts.filter { $0.metric == .status }.map(\.service))
-      let facts = additionalFacts.filter { !$0.isRestatement }.filter {
+      let changes = additionalFacts.filter { !$0.isRestatement }
+      let facts = changes.filter { !changes.contains(where: $0.follows) }.filter {
         $0.metric == .status || $0.service == nil || !stopped.contains($0.service)
           || $0.isRegression
       }
