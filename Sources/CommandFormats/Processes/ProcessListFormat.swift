@@ -14,7 +14,7 @@ package enum ProcessListFormat: Format {
     else { return .none }
 
     let mayShowExitedCommand = input.contains(oneOf: "argv[]=", "Process:")
-    return input.file.lines.prefix(maxLinesSearched).contains {
+    return input.file.unpaddedLines.prefix(maxLinesSearched).contains {
       RunningCommand.start(in: $0, of: input.file) != nil
         || (mayShowExitedCommand
           && RunningCommand.exitedCommandWords(in: $0, of: input.file) != nil)

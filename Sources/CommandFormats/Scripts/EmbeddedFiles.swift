@@ -35,7 +35,7 @@ package struct EmbeddedFiles {
       let text = maskingCommandSubstitutions(file.excerpt(last, path: path), last)
       // `---` separates YAML documents only in the first column.
       let isIndented = [" ---\n", "\t---\n", "\n\t"].contains {
-        ByteSearch.contains($0, in: text.bytes)
+        ByteSearch.firstIndex(of: $0, in: text.bytes, from: text.textStart) != nil
       }
       return isIndented ? text.withoutIndentation ?? text : text
     }

@@ -63,7 +63,7 @@ struct ScriptReader {
     }
     if let start = unitStart(text), !text.bytes[..<start].contains(UInt8(ascii: "<")) {
       let files = ScriptFiles(otherFiles, in: file, beside: input)
-      var units = UnitReader(FormatInput(file, formats: input.formats, companions: files))
+      var units = UnitReader(input.with(companions: files))
       parts += units.read(text.slice(start..<text.count))
       return
     }
@@ -145,7 +145,7 @@ struct ScriptReader {
     let commands = RemoteCommand.all(in: script)
     let texts = written + WrittenFile.all(by: commands)
     let files = ScriptFiles(otherFiles + texts, in: file, beside: self.input)
-    let input = FormatInput(file, formats: self.input.formats, companions: files)
+    let input = self.input.with(companions: files)
     if ByteSearch.contains("kubeadm", in: text.bytes) {
       for item in commands where !item.isWrapper {
         guard let command = KubeadmCommand.find(in: item.command.words, of: file) else { continue }

@@ -129,9 +129,10 @@ package struct WordScanner: Sendable {
     // A long text repeats its words, so it is worth a copy of the marks, from which those found are removed.
     let removesMarks = text.count >= Self.longText
     var marks = marks
+    let start = max(0, ByteSearch.paddingLength(in: text) - Self.minLength)
     text.withUnsafeBufferPointer { text in
       let last = text.count - Self.minLength
-      var place = Self.nextMarkedPlace(in: text, from: 0, marks: marks)
+      var place = Self.nextMarkedPlace(in: text, from: start, marks: marks)
       while place < last {
         let hash = Self.hash(at: place, in: text)
         let hasMissingWords = addWords(withHash: hash, at: place, in: text, to: found)

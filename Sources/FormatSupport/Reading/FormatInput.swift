@@ -18,7 +18,7 @@ package final class FormatInput {
 
   /// The top-level keys and kinds of the documents, which format detection uses to avoid parsing.
   package private(set) lazy var outline = FileOutline(
-    file.bytes, file.byteOrderMarkLength..<file.bytes.count, isJSON: looksLikeJSON)
+    file.bytes, file.textStart..<file.bytes.count, isJSON: looksLikeJSON)
 
   /// Whether the file holds nothing but haplan specs. No other reader applies to it, so a run on
   /// specs never builds the scanner.
@@ -60,11 +60,19 @@ package final class FormatInput {
   private let command: String?
 
   /// Creates an input. `companions` provides access to nearby files.
-  package init(
+  package convenience init(
     _ file: SourceFile, formats: any FormatCatalog.Type, companions: (any Companions)? = nil,
     printedBy command: String? = nil
   ) {
-    self.file = file.withoutComments
+    self.init(
+      code: file.withoutComments, formats: formats, companions: companions, command: command)
+  }
+
+  private init(
+    code: SourceFile, formats: any FormatCatalog.Type, companions: (any Companions)?,
+    command: String?
+  ) {
+    file = code
     self.formats = formats
     self.companions = companions
     self.command = command
@@ -81,6 +89,11 @@ package final class FormatInput {
     let input = FormatInput(text, formats: formats, companions: companions, printedBy: command)
     input.domainKeys = domainKeys
     return input
+  }
+
+  /// Returns an input with the same text and other companion files.
+  package func with(companions: any Companions) -> FormatInput {
+    FormatInput(code: file, formats: formats, companions: companions, command: nil)
   }
 
   /// Whether the command that printed the text had this option.

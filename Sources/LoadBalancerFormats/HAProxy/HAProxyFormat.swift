@@ -10,7 +10,9 @@ package enum HAProxyFormat: Format {
     .test { input in
       // In a paste, a line may have a prefix such as `>` or its number.
       !input.outline.isManifest
-        && input.file.lines.contains { startsSection(input.file.bytes[$0].drop { !$0.isLetter }) }
+        && input.file.unpaddedLines.contains {
+          startsSection(input.file.bytes[$0].drop { !$0.isLetter })
+        }
     })
 
   package static func detect(_ input: FormatInput) -> Detection {
@@ -27,7 +29,7 @@ package enum HAProxyFormat: Format {
 
   /// Returns whether a line starts a proxy section and does not end like an nginx directive.
   private static func hasSection(_ file: SourceFile) -> Bool {
-    file.lines.contains { range in
+    file.unpaddedLines.contains { range in
       let line = file.bytes[range].drop(while: \.isBlank)
       return startsSection(line) && !";{,".utf8.contains(line.last { $0 > 0x20 } ?? 0)
     }

@@ -17,7 +17,7 @@ struct BlockTokenizer {
   init(_ file: SourceFile, _ dialect: BlockConfig.Dialect) {
     self.file = file
     self.dialect = dialect
-    offset = file.byteOrderMarkLength
+    offset = file.textStart
   }
 
   var end: Span { Span(file.id, file.bytes.count, file.bytes.count) }

@@ -60,7 +60,7 @@ public struct HAProxyConfig: Sendable {
       file.name == "haproxy.cfg" && PathName.directory(of: file.path)?.hasSuffix(".d") != true
     problems = [InputProblem(byteOrderMarkOf: file, "HAProxy")].compactMap(\.self)
     var wordCount = 0
-    var start = file.byteOrderMarkLength
+    var start = file.textStart
     while start < file.bytes.count {
       var splitter = HAProxyLineSplitter(file, from: start)
       splitter.read()

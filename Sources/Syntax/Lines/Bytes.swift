@@ -86,8 +86,9 @@ extension MappedText {
   func physicalLine(at start: Int, breaksAtCarriageReturn: Bool = false) -> PhysicalLine {
     let rest = start..<max(start, count)
     let lineBreak =
-      rest.isEmpty
-      ? nil : bytes.firstOffset(in: rest) { $0 == 0x0A || (breaksAtCarriageReturn && $0 == 0x0D) }
+      breaksAtCarriageReturn && !rest.isEmpty
+      ? bytes.firstOffset(in: rest) { $0 == 0x0A || $0 == 0x0D }
+      : ByteSearch.firstIndex(of: 0x0A, in: bytes, from: start)
     var end = lineBreak ?? rest.upperBound
     var next = end
     if let byte = byte(end) {

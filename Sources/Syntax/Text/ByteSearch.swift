@@ -94,6 +94,17 @@ public enum ByteSearch {
     return memcmp(base + position, word.utf8Start, count) == 0
   }
 
+  /// Returns the length of the first line if it has only spaces, and otherwise 0. An embedded file is padded
+  /// with such a line up to its offset in the page, which is too long to step through.
+  public static func paddingLength(in bytes: [UInt8]) -> Int {
+    guard bytes.first == 0x20, let end = firstIndex(of: 0x0A, in: bytes) else { return 0 }
+    return bytes.withUnsafeBytes { buffer in
+      // The bytes are all the same if each equals the next.
+      guard let base = buffer.baseAddress, memcmp(base, base + 1, end - 1) == 0 else { return 0 }
+      return end
+    }
+  }
+
   /// Returns whether all bytes are ASCII.
   public static func isASCII(_ bytes: [UInt8]) -> Bool {
     bytes.withUnsafeBufferPointer { isASCII($0) }

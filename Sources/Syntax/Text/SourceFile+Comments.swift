@@ -72,8 +72,9 @@ private struct CommentSyntax {
     var comments: [Range<Int>] = []
     let scanner = LineCommentScanner(syntax: self, bytes: bytes)
     let blockOpening = Array((block?.open ?? "").utf8)
+    let hasLineComments = !markers.isEmpty || !leadingMarkers.isEmpty
     var endOfBlock = 0
-    for line in file.lines where line.lowerBound >= endOfBlock {
+    for line in file.unpaddedLines where line.lowerBound >= endOfBlock {
       if line.lowerBound > lastMarker { break }
       guard let textStart = bytes.firstOffset(in: line, where: { $0.isVisible }) else { continue }
 
@@ -86,7 +87,7 @@ private struct CommentSyntax {
         }
         comments.append(start..<end)
         endOfBlock = end
-      } else if let comment = scanner.scan(line, textStart: textStart) {
+      } else if hasLineComments, let comment = scanner.scan(line, textStart: textStart) {
         comments.append(comment)
       }
     }

@@ -48,7 +48,7 @@ public final class SourceFile: Sendable {
   /// Whether the text starts like JSON. Templates that start with `{{`, headers such as `[Service]`
   /// and flow-style YAML documents separated by `---` do not count.
   public var looksLikeJSON: Bool {
-    let text = bytes.dropFirst(byteOrderMarkLength).drop { $0 <= 0x20 }
+    let text = bytes[textStart...].drop { $0 <= 0x20 }
     let second = text.dropFirst().first { $0 > 0x20 }
     let isBegun =
       switch text.first {
@@ -61,6 +61,12 @@ public final class SourceFile: Sendable {
 
   /// The ranges of the lines, excluding line feeds and the byte order mark.
   public var lines: LineRanges { bytes.lines(from: byteOrderMarkLength) }
+
+  /// The same lines, except that the padding of an embedded file is an empty one.
+  public var unpaddedLines: LineRanges { bytes.lines(from: textStart) }
+
+  /// The offset after the byte order mark, or after the padding of an embedded file.
+  public var textStart: Int { max(byteOrderMarkLength, ByteSearch.paddingLength(in: bytes)) }
 
   /// Length of a leading UTF-8 byte order mark, 0 or 3.
   public var byteOrderMarkLength: Int {
