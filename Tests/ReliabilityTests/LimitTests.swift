@@ -1,3 +1,4 @@
+import Foundation
 import Reliability
 import Testing
 
@@ -121,12 +122,27 @@ struct LimitTests {
     return (model, root)
   }
 
-  @Test func theMaximumNumberOfVariablesFitsOnTheStack() throws {
+  /// Runs `work` with the 8 MiB of stack that haplan's threads have. A test thread has 512 KiB on macOS.
+  private func onLargeStack<Value: Sendable>(
+    _ work: @escaping @Sendable () throws -> Value
+  ) async throws -> Value {
+    try await withCheckedThrowingContinuation { continuation in
+      let thread = Thread { continuation.resume(with: Result(catching: work)) }
+      thread.stackSize = 8 << 20
+      thread.start()
+    }
+  }
+
+  @Test func theMaximumNumberOfVariablesFitsOnTheStack() async throws {
     let most = BudgetExceeded.maxVariables
-    let (model, root) = twoChains(events: most)
-    let diagram = try DecisionDiagram(model, root: root, order: Array(0..<most))
-    #expect(diagram.smallestCut() == most / 2)
-    #expect(try diagram.minimalCutSets().count.asInt == 2)
+    let (smallestCut, cutSets) = try await onLargeStack {
+      let (model, root) = twoChains(events: most)
+      let diagram = try DecisionDiagram(model, root: root, order: Array(0..<most))
+      return (diagram.smallestCut(), try diagram.minimalCutSets().count.asInt)
+    }
+    #expect(smallestCut == most / 2)
+    #expect(cutSets == 2)
+
     let (larger, top) = twoChains(events: most + 1)
     #expect(throws: BudgetExceeded.self) {
       try DecisionDiagram(larger, root: top, order: Array(0...most))
