@@ -92,6 +92,10 @@ extension Assessment {
     let elements = elements(ofKind: kind)
     if elements.isEmpty { return nil }
 
+    // The figures count on load balancers that were not found, and only the scenario says so.
+    let isAllFound = kind == .balancer && count == elements.count && !entryPoint.isComplete
+    if isAllFound { return effect(ofLosing: elements) }
+
     let known =
       bestCaseFigures(of: .controlPlane, among: elements)
     let cut = known?.weakestCut

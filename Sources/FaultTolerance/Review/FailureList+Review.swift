@@ -3,15 +3,17 @@ internal import Syntax
 
 extension FailureList {
   /// The rows for a design review: the single failures in brief, then the most failures of each kind that are
-  /// survived and the fewest that are not. It is empty unless the control plane is known to be up, or a single
+  /// survived and the fewest that are not. It is empty unless the control plane is known to be up, or some
   /// failure is certain to take it down.
   package var reviewed: [Row] {
+    let cluster = assessment.cluster
+    let areMachinesKnown = cluster.isControlPlaneComplete && !cluster.etcd.members.isEmpty
     let hasKnownResult =
       assessment.status(of: .controlPlane) == .works
       || singles.contains { $0.effect.result == .down }
+      || areMachinesKnown && multiples.contains { $0.effect.result == .down }
     guard !isDown, hasKnownResult else { return [] }
 
-    let cluster = assessment.cluster
     let types = cluster.levelsWidestFirst.map(FailureClass.domain) + [.machine]
     let links = cluster.spansSites ? assessment.reviewedLinks : []
     let restarts = cluster.dependencies.filter {
@@ -70,12 +72,16 @@ extension FailureList {
 
     // Load balancers on the control-plane nodes fail with those.
     let entryPoint = assessment.entryPoint
-    let hasDedicated = entryPoint.isComplete && entryPoint.balancers.contains { $0.node == nil }
+    let hasDedicated = entryPoint.balancers.contains { $0.node == nil }
     let kinds: [ReviewGroup.Kind] = [.controlPlaneNode, .etcdMachine]
-    for kind in kinds + (hasDedicated ? [.balancer] : []) {
+    for kind in kinds + (hasDedicated && entryPoint.isComplete ? [.balancer] : []) {
       guard let fatal = fatalCount(of: kind) else { continue }
       if survived(kind) > max(1, survived(.machine)) { failures.append(.any(survived(kind), kind)) }
       failures.append(.any(fatal, kind))
+    }
+    let foundCount = assessment.elements(ofKind: .balancer).count
+    if hasDedicated, !entryPoint.isComplete, foundCount > 1 {
+      failures.append(.any(foundCount, .balancer))
     }
     if isEtcdPartlyStacked, let fatal = fatalCount(of: .machine) {
       failures.append(.any(fatal, .machine))

@@ -6,7 +6,7 @@ internal import Syntax
 extension Headline {
   /// An unmet requirement.
   struct Demand: Hashable, Sendable {
-    /// The words that follow "must".
+    /// The words that follow "the requirement to".
     let predicate: String
     /// The words that follow "the loss of" in the predicate, so that several demands can share a verb.
     var loss: String?
@@ -31,7 +31,7 @@ extension Headline {
       var demand = Demand(predicate: result.demand, loss: result.loss)
       guard let failure = outcome.onlyFailure else { return demand }
 
-      // The headline already ends with the noun: "the loss of any 1 machine, but must survive 2".
+      // The headline already ends with the noun, as in "the loss of any 1 machine".
       if failure.failureClass == .machine, isSurvival, survivedDomains.isEmpty {
         return Demand(predicate: "survive \(failure.count)")
       }
@@ -42,7 +42,7 @@ extension Headline {
 
   var title: String { Self.title(headline, demands: demands, isSurvival: isSurvival) }
 
-  /// Appends the unmet requirements to a headline, as in `…, but must survive the loss of any 1 zone`.
+  /// Appends the unmet requirements to a headline: `…, but does not meet the requirement to …`.
   /// A requirement whose failure the headline already names only adds `(required)`.
   static func title(_ headline: String, demands: [Demand], isSurvival: Bool) -> String {
     let marked = headline + (demands.contains(where: \.isInHeadline) ? " (required)" : "")
@@ -55,7 +55,9 @@ extension Headline {
       let losses = Words.listed(others.compactMap(\.loss), "or")
       predicates.insert("survive the loss of \(losses)", at: position)
     }
-    return marked + (isSurvival ? ", but must " : "; the cluster must ") + Words.listed(predicates)
+    let link = isSurvival ? ", but" : "; the cluster"
+    let noun = Words.noun("requirement", for: predicates.count)
+    return "\(marked)\(link) does not meet the \(noun) to \(Words.listed(predicates))"
   }
 }
 

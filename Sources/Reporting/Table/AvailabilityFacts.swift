@@ -20,12 +20,11 @@ extension Assessment {
   /// The availability of API writes, with the rates behind it; empty without failure rates.
   var availabilityFacts: [ReviewFacts.Fact] {
     guard let (percentage, downtime) = availabilityWords else { return [] }
-    let facts = [
+    return [
       ("API writes", "\(percentage) available, down \(downtime)"),
       ("Failure rates", failureRatePhrases.joined(separator: "; ")),
       ("Left out", Words.listed(availabilityOmissions)),
     ]
-    return facts + (largestContributor.map { [("Main cause", $0)] } ?? [])
   }
 
   /// The rates behind the availability.
@@ -100,29 +99,5 @@ extension Assessment {
     }
     let hoursBetweenFailures = repair * (1 - rate.unavailability) / rate.unavailability
     return "\(subject) \(share) (MTBF \(duration(hoursBetweenFailures)), MTTR \(duration(repair)))"
-  }
-
-  /// The failures that account for most of the downtime; `nil` if none is involved in half of it.
-  private var largestContributor: String? {
-    // An event's critical importance is its share of the downtime. The highest comes first.
-    let importance = availability(of: .apiWrite)?.importance ?? []
-    guard let share = importance.first?.critical, share >= 0.5 else { return nil }
-
-    let tiedForFirst = importance.filter { abs(($0.critical ?? 0) - share) < 1e-6 }
-    let labels = tiedForFirst.map(\.event)
-    let culprits = failureRates.flatMap(\.elements).filter { labels.contains($0.label) }
-    let names = culprits.map(Words.nameWithType)
-
-    // A cut set is a set of failures that causes an outage. If it always takes the same number of
-    // these failures, give that number: "2 of a, b and c down at once".
-    let cutSets = availability(of: .apiWrite)?.smallestCutSets ?? []
-    let sizes = Set(cutSets.filter { $0.allSatisfy(labels.contains) }.map(\.count))
-    if let size = sizes.first, sizes.count == 1, size > 1 {
-      let count = size == names.count ? "" : "\(size) of "
-      return "\(count)\(Words.few(names)) down at once"
-    }
-    let percentage = Int((share * 100).rounded())
-    return "the loss of \(Words.few(names)), which \(names.count == 1 ? "causes" : "each cause") "
-      + "\(percentage)% of the downtime"
   }
 }

@@ -19,7 +19,7 @@ package struct RequirementResult {
   /// The failure that breaks the requirement, the missing fact, or the computed value.
   private(set) var detail: String?
 
-  /// The requirement as a predicate that follows "must".
+  /// The requirement as a predicate that follows "the requirement to".
   let demand: String
   /// The failures in that predicate, such as `any 1 zone`, if it is only about surviving them.
   private(set) var loss: String?

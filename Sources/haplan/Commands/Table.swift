@@ -28,6 +28,7 @@ struct Table: ClusterCommand {
         haplan table --check docs/ha.md cluster.yaml    exit 1 if the table is stale
         haplan table --update docs/ha.md cluster.yaml   update the table in place
         haplan table -o openpsa cluster.yaml >model.xml && scram --bdd model.xml
+        haplan explain quorum                           quorum by number of members
       """)
 
   @Option(

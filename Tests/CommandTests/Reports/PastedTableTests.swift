@@ -33,7 +33,9 @@ import Testing
 
     let required = try run("table", on: Self.racks + "requirements: {survive: [1 rack]}\n").stdout
     #expect(
-      required.contains("of rack a1 or zone ams; the cluster must survive the loss of any 1 rack"))
+      required.contains(
+        "of rack a1 or zone ams; the cluster does not meet the requirement to survive the loss of any 1 rack"
+      ))
   }
 
   @Test func `the headline names disabled leader election`() throws {

@@ -138,7 +138,7 @@ import Testing
     ),
     (
       stacked + "loadBalancers: [{name: lb1}]\nsurvive: [1 machine]\n", "table",
-      ["lb1 is a single point of failure; the cluster must survive"], []
+      ["lb1 is a single point of failure; the cluster does not meet the requirement to survive"], []
     ),
     (
       stacked + "haproxy: [{name: lb1, ip: 10.0.0.5}, {name: lb2}]\nendpoint: 10.0.0.5\n", "table",

@@ -8,7 +8,7 @@ import Testing
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
   static let releases = [
     "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea", "427ae782",
-    "98123dfc", "72b4533f",
+    "98123dfc", "72b4533f", "541643d6",
   ]
   static let formats = ["md", "html", "json"]
 
@@ -141,7 +141,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v16 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v17 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -76,7 +76,7 @@ import Testing
       // A cluster that is down meets no requirement, which its headline need not repeat.
       let headline = text.prefix { $0 != "\n" }
       let isDown = headline.contains(/\sdown|will not start/)
-      let hasDemand = headline.contains(/\smust\s|\(required\)/)
+      let hasDemand = headline.contains(/does not meet|\(required\)/)
       #expect(hasDemand == (unmet > 0) || isDown, "\(headline) \(item.comment)")
     }
     return (
