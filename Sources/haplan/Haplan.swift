@@ -58,6 +58,7 @@ struct Haplan: ParsableCommand {
     "compare": ["diff", "table --compare"], "improve --fix": ["improve --write"],
     "check --write": ["check --fix", "improve --write"], "check --dry-run": ["check --diff"],
     "improve --dry-run": ["improve --diff"], "check --format": ["check -o FORMAT"],
+    "plan --masters": ["plan --survive \"1 node\""], "quorum": ["explain quorum"],
     "version": ["--version"],
   ]
 

@@ -42,7 +42,7 @@ extension EmittedCluster {
     guard let tool = tools.first(where: { $0.kind != .controlPlane }) else { return nil }
     if balancers.isEmpty {
       return
-        "the plan has no machine to run \(tool.rawValue) on; pass --virtual-address to use the control-plane nodes"
+        "the plan has no machine to run \(tool.rawValue) on; pass --vip to use the control-plane nodes"
         + (tool == .kubeVIP ? "" : ", or add machines with --load-balancers 2")
     }
     if isOnNodes {
@@ -83,7 +83,7 @@ extension EmittedCluster {
     if IPAddress.parse(vip) == nil { return "virtualAddress `\(vip)` is not a valid IP address" }
     if let kind = IPAddress.parse(vip)?.unusableKind { return "the VIP \(vip) is \(kind)" }
     return request.zones.flatMap(\.machines).first { $0.address == vip }.map {
-      "the VIP is the address of \($0.name); pass a free address with --virtual-address"
+      "the VIP is the address of \($0.name); pass a free address with --vip"
     }
   }
 }

@@ -61,10 +61,14 @@ extension Plan {
     ].compactMap(\.self)
   }
 
-  /// The remark for a plan that has no load balancer, VIP or endpoint.
+  /// The remark for a plan that has no load balancer or VIP.
   package var clientAccessNote: PlanNote? {
     guard cluster?.balancers.isEmpty == true, request.servers == nil || request.endpoint == nil
     else { return nil }
+
+    if let endpoint = request.endpoint {
+      return PlanNote(.notCovered, "the load balancer behind \(endpoint)")
+    }
     return PlanNote(.notCovered, "the load balancer; pass --vip IP or --load-balancers 2")
   }
 
@@ -73,7 +77,7 @@ extension Plan {
     let loss = ImprovementWording.loss(
       of: request.assumed.map { ImprovementWording.spoken($0.failures) })
     let keepsSize =
-      request.existing != nil && request.servers == nil && request.required.isEmpty
+      request.isOfClusterConfig && request.required.isEmpty
       && !request.minimizesChanges
     return
       "the cluster must survive \(loss)\(keepsSize ? ", with no fewer machines than now" : ""); pass --survive to change that"

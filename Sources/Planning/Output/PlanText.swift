@@ -68,8 +68,14 @@ package struct PlanText {
     return table.lines
   }
 
+  /// The result of each requirement, if the user stated any. The headline may word them differently.
+  private var statedRequirements: [String] {
+    guard plan.isFeasible, request.assumed.isEmpty, let cluster = plan.cluster else { return [] }
+    return RequirementResult.all(of: Assessment(cluster)).map { "\($0.text): \($0.result)" }
+  }
+
   private func facts(about planned: PlannedCluster) -> [Summary.Line] {
-    var lines: [Summary.Line] = []
+    var lines = [Summary.Line]("Required", statedRequirements)
     if let reason = plan.reason {
       lines += .init("Reason", [reason])
       lines += .init("Shown", ["the best design for the other requirements"])

@@ -109,6 +109,8 @@ package struct PlanRequest: Sendable {
   var tools: [ArtifactTool] = []
   /// Set for a server list. Without `--from`, `existing` then has every server as a node.
   package internal(set) var servers: ServerPlanRequest.Servers?
+  /// Whether the request comes from a cluster's config, and not from a server list or a plan request.
+  package var isOfClusterConfig: Bool { existing != nil && servers == nil }
   /// Whether the VIP is announced by BGP.
   var usesBGP = false
   /// The maximum number of machines besides the listed ones, or `nil` for no limit.

@@ -28,7 +28,7 @@ package struct RequirementResult {
   private let scope: RequirementOutcome.Scope?
 
   /// The status with its scope, such as `met for etcd and the API servers only`.
-  var result: String { status.word + (scope.map { " \($0.qualifier)" } ?? "") }
+  package var result: String { status.word + (scope.map { " \($0.qualifier)" } ?? "") }
 
   /// The detail, followed by the scope.
   fileprivate var qualifiedDetail: String? {

@@ -144,12 +144,15 @@ struct PlanCommand: ClusterCommand {
       "dead": !migration.dead.isEmpty, "tool": migration.tool != nil,
       "accept-outage": migration.acceptOutage,
     ]
-    return [
-      IgnoredFlags(steps, without: "--from"),
-      IgnoredFlags(
-        ["control-planes": input.controlPlanes != nil && file == nil],
-        without: "an existing cluster; the requirements decide the number of nodes"),
-    ].compactMap(\.self)
+    return [IgnoredFlags(steps, without: "--from"), file == nil ? ignoredNodeCount : nil]
+      .compactMap(\.self)
+  }
+
+  /// The warning for `--control-planes`, which only completes the config of an existing cluster.
+  private var ignoredNodeCount: IgnoredFlags? {
+    IgnoredFlags(
+      ["control-planes": input.controlPlanes != nil && from == nil],
+      without: "an existing cluster; the requirements decide the number of nodes")
   }
 
   private static let examples = """
@@ -194,6 +197,9 @@ struct PlanCommand: ClusterCommand {
     let sharedOptions = input.request(live)
     var reader = try PlanInput(sharedOptions, from: existingClusterPath)
     let request = try readRequest(from: &reader)
+    if file != nil, !request.isOfClusterConfig, let flags = ignoredNodeCount {
+      Output.notice(flags.warning)
+    }
 
     let progress = SearchProgressLine()
     let plan =
