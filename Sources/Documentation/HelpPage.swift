@@ -139,7 +139,8 @@ package struct HelpPage {
   private func positionalRow(_ argument: DataNode) -> (label: String, text: String) {
     let isPaths = argument["isRepeating"]?.bool() == true
     return (
-      Self.valueName(of: argument), description(of: argument, default: isPaths ? defaultPath : nil)
+      Self.valueName(of: argument),
+      Self.description(of: argument, default: isPaths ? defaultPath : nil)
     )
   }
 
@@ -150,10 +151,11 @@ package struct HelpPage {
     let long = longNames(of: option).prefix(showsAll ? .max : 1)
     let names = (short.map { "-" + $0 } + long.map { "--" + $0 }).joined(separator: ", ")
     let value = option["kind"]?.text == "option" ? " " + placeholder(of: option) : ""
-    return (names + value, description(of: option))
+    return (names + value, Self.description(of: option))
   }
 
-  private func description(of argument: DataNode, default standard: String? = nil) -> String {
+  /// Returns the help for an argument, with its values and its default.
+  static func description(of argument: DataNode, default standard: String? = nil) -> String {
     let values = (argument["allValues"]?.children ?? []).map(\.text)
     let notes = [
       values.isEmpty ? nil : "values: \(values.joined(separator: ", "))",

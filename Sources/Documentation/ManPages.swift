@@ -106,10 +106,7 @@ package enum ManPages {
     if names.isEmpty { names = [value.uppercased()] }
     let title = escaped(names.joined(separator: ", "))
     let takesValue = argument["kind"]?.text == "option"
-    var text = argument["abstract"]?.text ?? ""
-    if takesValue, let standard = argument["defaultValue"]?.text {
-      text += " (default: \(standard))"
-    }
+    let text = takesValue ? HelpPage.description(of: argument) : argument["abstract"]?.text ?? ""
     let line =
       takesValue ? ".BR \"\(title)\" \" \" \\fI\(escaped(value))\\fR" : ".B \(title)"
     return [".TP", line, escaped(text)]

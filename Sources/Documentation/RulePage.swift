@@ -17,8 +17,9 @@ struct RulePage {
   }
 
   private var severities: [String] {
+    let usualCase = about.grades.count == 1 ? "always" : "by default"
     let rows = about.grades.map { grade in
-      let condition = grade.when.isEmpty ? "always" : grade.when
+      let condition = grade.when.isEmpty ? usualCase : grade.when
       let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "off" }
       return "| \(condition) | \(levels.joined(separator: " | ")) |"
     }

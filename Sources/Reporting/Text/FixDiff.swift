@@ -46,7 +46,7 @@ struct FixDiff {
     if changedLines(besides: marked).isEmpty { return [] }
     var lines = changedLines(besides: [])
 
-    // The same words may be added to several lines.
+    // The same line may be added in several places.
     if lines.count > 1, Set(lines).count == 1 {
       lines = [lines[0], ["and the same on \(Words.counted(lines.count - 1, "more line"))"]]
     }
@@ -75,7 +75,7 @@ struct FixDiff {
     return regions
   }
 
-  /// Returns the changed lines of a region, each as its rows on the screen, or `nil` if it is too large.
+  /// Returns the changed lines of a region, each as its rows on the screen, or `nil` if it cannot be shown.
   private func lines(of region: Region, in file: SourceFile) -> [[String]]? {
     guard region.bytes.count <= Self.maxBytes else { return nil }
     let secrets = files.secrets(file.id)
@@ -105,14 +105,13 @@ struct FixDiff {
     let keepsIndent = old.first?.prefix(while: \.isBlank) == new.first?.prefix(while: \.isBlank)
     if old.count == 1, new.count == 1, keepsIndent {
       let change = WordChange(from: old[0], to: new[0])
-      if change.removed.isEmpty, !change.added.isEmpty {
-        // The ellipsis shows that the words extend a line. The printable line has the offsets of the original, but may lack its comment.
-        let range = change.added.indices.shifted(by: -new[0].startIndex).clamped(
-          to: added[0].indices)
-        return painted([Array(added[0][range])], against: [], sign: "+ …", .fix)
-      }
-      if isShown, change.isOneValue { return [] }
+      // If a line that grows is cut at its start, the fix seems to remove that part.
+      if change.isAddition, added[0].count > availableWidth { return nil }
+      if isShown, !change.isAddition, change.isOneValue { return [] }
     }
+    // An edit follows the file's own continuations, which would look like advice to double a backslash.
+    if new.contains(where: { $0.suffix(2) == [.backslash, .backslash] }) { return nil }
+
     return painted(removed, against: added, sign: "-", .error)
       + painted(added, against: removed, sign: "+", .fix)
   }
@@ -174,6 +173,8 @@ private struct WordChange {
   var isOneValue: Bool {
     added.isEmpty || !(removed + added).contains(where: Self.isSeparator)
   }
+
+  var isAddition: Bool { removed.isEmpty && !added.isEmpty }
 
   private static func isSeparator(_ byte: UInt8) -> Bool { byte.isOne(of: " \t,;\"'[]{}") }
 }
