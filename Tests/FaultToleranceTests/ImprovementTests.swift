@@ -177,7 +177,7 @@ import Testing
       (
         "controlPlane: {endpoint: \"10.0.0.1:6443\", nodes: [{name: m1, address: 10.0.0.1}, "
           + "{name: m2, address: 10.0.0.2}, {name: m3, address: 10.0.0.3}]}\netcd: stacked",
-        "set up a load balancer or VIP, and point the endpoint at it instead of one machine"
+        "set up kube-vip or another load balancer, and point the endpoint at it instead of one machine"
       ),
       (
         "controlPlane: {count: 3}\netcd: {topology: external, members: [e1, e2, e3, "

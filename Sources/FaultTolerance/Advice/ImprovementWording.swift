@@ -295,7 +295,7 @@ package struct ImprovementWording {
     case .useLocalAPIServers: "point each scheduler and controller manager at its local API server"
     case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
     case .shareEndpoint where option.cluster.sharedEndpoint?.needsBalancer == true:
-      "set up a load balancer or VIP, and point the endpoint at it instead of one machine"
+      "set up kube-vip or another load balancer, and point the endpoint at it instead of one machine"
     case .shareEndpoint where option.cluster.sharedEndpoint?.isPlaceholder == true:
       "point clients at a new VIP"
     case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"

@@ -57,6 +57,7 @@ extension MigrationReport {
 
   private var runbookBlocks: [Block] {
     var blocks: [Block] = [warnings.isEmpty ? .text(toolNotice) : .caution(toolNotice)]
+    if let endpointWarning { blocks.append(.warning(endpointWarning)) }
     if let proof { blocks.append(.text(proof)) }
     if let highestRiskWarning { blocks.append(.warning(highestRiskWarning)) }
     if let resumeAt { blocks.append(.resume(resumeAt, liveSummary ?? "")) }

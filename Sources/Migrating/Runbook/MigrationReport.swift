@@ -140,6 +140,8 @@ package struct MigrationReport: Sendable {
   /// The shell commands to run once before the first check.
   package var environment: [String] = []
   package var goNoGo: [Check] = []
+  /// Whether the steps need a shared endpoint that no input shows.
+  var joinsWithoutEndpoint = false
   package var freeze: [String] = []
   package var abortConditions = ""
   package var afterwards: [String] = []

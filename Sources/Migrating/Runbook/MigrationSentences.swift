@@ -48,6 +48,13 @@ extension MigrationReport {
       + "this cluster, do not run them; pass --tool with one of: \(options.joined(separator: ", "))."
   }
 
+  var endpointWarning: String? {
+    guard joinsWithoutEndpoint, !steps.isEmpty else { return nil }
+    return
+      "kubeadm can join control-plane nodes only through a shared endpoint. If the cluster has none, "
+      + "add a load balancer or VIP to the target spec to get the steps for it."
+  }
+
   var proof: String? {
     isProven || steps.isEmpty
       ? nil
@@ -107,9 +114,9 @@ extension MigrationReport.Figures {
   /// A sort key in which the riskiest state comes first.
   var strength: (Int, Int) { (tolerates, -voters) }
 
-  /// The membership, such as `3 voters + 1 learner`.
+  /// The membership, such as `3 voting members + 1 learner`.
   var members: String {
-    Words.counted(voters, "voter")
+    Words.counted(voters, "voting member")
       + (learners > 0 ? " + \(Words.counted(learners, "learner"))" : "")
   }
 }

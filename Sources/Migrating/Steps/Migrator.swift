@@ -217,6 +217,7 @@ package struct Migrator {
     report.environment =
       context.environment + (context.tool == .kubeadm ? context.endpoint?.variables ?? [] : [])
     report.goNoGo = context.goNoGo
+    report.joinsWithoutEndpoint = context.joinsWithoutEndpoint
     report.freeze = context.automationToDisable
     report.abortConditions = context.abortConditions
     report.afterwards = context.afterwards

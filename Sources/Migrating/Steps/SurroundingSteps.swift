@@ -5,6 +5,11 @@ internal import Syntax
 extension MigrationContext {
   // MARK: Before
 
+  /// Whether kubeadm has to join a control-plane node, although no input shows the endpoint that it needs.
+  var joinsWithoutEndpoint: Bool {
+    tool == .kubeadm && endpoint == nil && sides.problem.servers.contains { $0.before == nil }
+  }
+
   var goNoGo: [Check] {
     let start = migration.start
     var checks: [Check] = []
@@ -25,9 +30,7 @@ extension MigrationContext {
           expect: "the same HASH on every reachable member (retry if a write happened in between)"),
       ]
     }
-    if tool == .kubeadm, endpoint == nil,
-      sides.problem.servers.contains(where: { $0.before == nil })
-    {
+    if joinsWithoutEndpoint {
       checks.append(
         Check(
           "kubectl -n kube-system get configmap kubeadm-config -o yaml | grep controlPlaneEndpoint",

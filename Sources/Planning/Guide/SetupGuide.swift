@@ -64,10 +64,10 @@ struct SetupGuide {
     return [
       names[0].isEmpty
         ? nil
-        : "We have run the steps for \(names[0]) on IPv4 with Debian 12.",
+        : "Tested on IPv4 with Debian 12: \(names[0]).",
       names[1].isEmpty
         ? nil
-        : "We have never run the steps for \(names[1]), so compare them with the upstream manual.",
+        : "Untested: \(names[1]). Compare those steps with the upstream manual.",
       "Installing the programs, a network plugin and the workers is not covered.",
     ].compactMap(\.self).joined(separator: " ")
   }

@@ -72,8 +72,11 @@ public struct MadeUpValue: Hashable, Sendable {
     placedMachines.map { "where the \($0.noun) are" } ?? text + Self.separator + wanted
   }
 
-  /// The user's task, such as `replace c with a real zone` or `confirm where the load balancers are`.
-  public var instruction: String { (placedMachines == nil ? "replace " : "confirm ") + note }
+  /// The note in a sentence, where a name of one letter needs quotes.
+  private var phrase: String { text.count == 1 ? "`\(text)`" + Self.separator + wanted : note }
+
+  /// The user's task, such as `replace dc3 with a real zone` or `confirm where the load balancers are`.
+  public var instruction: String { placedMachines == nil ? "replace " + phrase : "confirm " + note }
 
   /// Returns the comments, with the spaces before them, for a line that has these values.
   public static func comment(on values: [MadeUpValue]) -> String {
@@ -85,7 +88,7 @@ public struct MadeUpValue: Hashable, Sendable {
 
   /// Returns the user's tasks for several values as one imperative.
   public static func instruction(for values: [MadeUpValue], list: ([String]) -> String) -> String {
-    let replaced = values.filter { $0.placedMachines == nil }.map(\.note).uniqued
+    let replaced = values.filter { $0.placedMachines == nil }.map(\.phrase).uniqued
     let guessed = values.filter { $0.placedMachines != nil }.map(\.instruction).uniqued
     return ((replaced.isEmpty ? [] : ["replace " + list(replaced)]) + guessed)
       .joined(separator: ", and ")

@@ -139,7 +139,9 @@ struct Init: ParsableCommand {
 
   private func spec() throws -> [(path: String, text: [UInt8])] {
     guard let spec = InitTemplate.spec(in: ".") ?? (print ? StarterSpec.text : nil) else {
-      Output.notice("this directory already has config for several clusters; run `haplan check .`")
+      Output.notice(
+        "this directory already has config for several clusters; run `haplan check .`, "
+          + "or `haplan init --print` for a starter spec")
       throw ExitStatus.done
     }
     return Self.withSchema(spec)

@@ -237,7 +237,7 @@ import Testing
     let output = try run(["improve", "--write"], on: text)
     #expect(
       output.contains(
-        /now survive.*\n(.*\n)?\nLeft for you:\n  cluster.yaml:3  replace c with a real zone\n$/),
+        /now survive.*\n(.*\n)?\nLeft for you:\n  cluster.yaml:3  replace `c` with a real zone\n$/),
       "\(output)")
   }
 
@@ -250,9 +250,9 @@ import Testing
       output.hasSuffix(
         """
         Left for you:
-          cluster.yaml:3  replace c with a real zone (2 places)
-          cluster.yaml:8  replace c with a real zone (2 places)
-          cluster.yaml:13  replace r with a real zone
+          cluster.yaml:3  replace `c` with a real zone (2 places)
+          cluster.yaml:8  replace `c` with a real zone (2 places)
+          cluster.yaml:13  replace `r` with a real zone
 
         """), "\(output)")
   }

@@ -109,7 +109,7 @@ import Testing
       servers.replacing("10.4.0.2", with: "10.5.0.2"), "--emit talos",
       "zones z1, z2 and z0 share one layer 2 network"
     ),
-    (servers, "--emit talos", "We have never run the steps for talos"),
+    (servers, "--emit talos", "Untested: talos"),
     (
       servers, "--emit kubeadm --load-balancers 2 --assume node=0.004",
       "machine: {unavailability: 0.004}"

@@ -47,17 +47,14 @@ struct ControlPlaneEndpointIsANode: Rule {
     var violation = Violation(
       "the control-plane endpoint is \(node.name)'s own address, so \(node.name) is a single point "
         + "of failure" + (isBesides ? " for external clients" : ""), at: endpoint.span)
-    violation.label = "reaches only 1 of \(cluster.apiServers.count) API servers"
+    violation.label = "reaches only \(node.name)"
     if let address = node.address, address.span != endpoint.span {
       violation.related = [.init("\(node.name)'s address", at: address.span)]
     }
-    let isBypassing = cluster.balancers.contains { $0.kind != .nodeLocal }
-    if isBypassing {
-      violation.notes = ["clients that use this endpoint bypass the load balancers"]
-    }
+    let hasSharedBalancer = cluster.balancers.contains { $0.kind != .nodeLocal }
     let isLocal = cluster.balancers.contains { $0.kind == .nodeLocal }
     // kubespray has no setting for the endpoint apart from its recipe.
-    let installer = isBypassing && cluster.installer != .kubespray ? nil : cluster.installer
+    let installer = hasSharedBalancer && cluster.installer != .kubespray ? nil : cluster.installer
     violation.help =
       installer?.sharedAddressStep(hasNodeLocalBalancing: isLocal)
       ?? "point the endpoint at a load balancer or VIP"
