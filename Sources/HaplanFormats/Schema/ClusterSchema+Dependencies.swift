@@ -23,7 +23,9 @@ extension ClusterSchema {
       .init("name", .text(example: "policy"), isRequired: true, "Webhook name."),
       .init(
         "blocks", .list(of: .choice(Webhook.Block.allCases.map(\.rawValue))), isRequired: true,
-        "The requests that it intercepts.", example: "[leases, own-pods]"),
+        "The requests that it intercepts. `leases` are in kube-system, and `heartbeats` in kube-node-lease. "
+          + "`system-pods` includes new nodes, and `writes` means those of ordinary clients.",
+        example: "[leases, own-pods]"),
       .init(
         "nodes", .list(of: replica),
         "The machines that run its ready pods. An empty list means that it is down.",
@@ -43,7 +45,8 @@ extension ClusterSchema {
       .init("name", .text(example: "vault"), isRequired: true, "Dependency name."),
       .init(
         "kind", .choice(ExternalKind.allCases.map(\.rawValue)),
-        "Service type, which sets the default for `neededBy` (default: other)."),
+        "Service type, which sets the default for `neededBy` (default: other). `kms` and `dns` are needed "
+          + "by API writes and node heartbeats, `storage` by etcd, and `other` by the API servers."),
       .init(
         "neededBy", .list(of: .choice(Dependency.Dependent.all.map(\.name))),
         "The services and components that are down while it is down.", example: "[api-write]"),

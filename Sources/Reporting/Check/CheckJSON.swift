@@ -135,7 +135,11 @@ extension JSONForm<EtcdFacts> {
       $0.key("quorum", .count, "The voting members needed for quorum.") { $0.quorum }
       $0.key("tolerates", .count, "The number of member failures tolerated.") { $0.tolerates }
       $0.optional("atLeast", .count, "A lower bound on the number of members.") { $0.atLeast }
-      $0.key("basis", .word, "The source of the counts.") { $0.basis }
+      $0.key(
+        "basis", .word,
+        "The source of the counts: `stated` by a file, `seen` from the machines that the files mention, "
+          + "`assumed` from --control-planes, or `unknown`."
+      ) { $0.basis }
     }
   }
 }

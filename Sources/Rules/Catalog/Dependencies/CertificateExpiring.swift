@@ -7,7 +7,8 @@ struct CertificateExpiring: Rule {
     rationale: """
       The certificates of all nodes are usually issued on the same day, so redundancy does not help \
       when they expire. This includes kube-apiserver's in-memory loopback certificate, which only a \
-      restart replaces.
+      restart replaces. It lasts one year, or three since Kubernetes 1.33. Pass --as-of DATE to check \
+      another day, or require `certificatesValidFor: 60d` for earlier notice.
       """,
     remedy: "Renew the certificate before that date, and restart the component that uses it.",
     sources: [

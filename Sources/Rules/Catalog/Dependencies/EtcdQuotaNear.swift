@@ -10,7 +10,9 @@ struct EtcdQuotaNear: Rule {
     summary: "An etcd member's database has reached 80% of its quota.",
     rationale: """
       When one member's database file reaches the quota, etcd raises an alarm and all members reject \
-      writes. Reads and /readyz keep working, and the alarm stays until an operator disarms it.
+      writes. Reads and /readyz keep working, and the alarm stays until an operator disarms it. If \
+      no input shows the quota, haplan assumes 2 GiB, or 8 GiB for a larger database. For a managed \
+      control plane, it assumes 6 GiB on GKE and 8 GiB elsewhere.
       """,
     remedy: "Defragment etcd, delete unused objects, or raise --quota-backend-bytes.",
     sources: ["etcd server/storage/quota.go", "etcd.io docs, Maintenance: space quota"],
