@@ -142,6 +142,8 @@ package struct MigrationReport: Sendable {
   package var goNoGo: [Check] = []
   /// Whether the steps need a shared endpoint that no input shows.
   var joinsWithoutEndpoint = false
+  /// Whether the steps set up kube-vip, which no test has run.
+  var addsKubeVIP = false
   package var freeze: [String] = []
   package var abortConditions = ""
   package var afterwards: [String] = []

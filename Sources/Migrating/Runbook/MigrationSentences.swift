@@ -39,8 +39,9 @@ extension MigrationReport {
   var toolNotice: String {
     if let toolEvidence {
       let isUntested = script == nil && ![nil, ManagingTool.kubeadm.rawValue].contains(tool)
-      return "These steps use \(tool ?? "etcdctl"), based on \(toolEvidence)."
-        + (isUntested ? " We have not run them on a real cluster." : "")
+      let source = "These steps use \(tool ?? "etcdctl"), based on \(toolEvidence)."
+      if isUntested { return source + " We have not run them on a real cluster." }
+      return source + (addsKubeVIP ? " The steps for kube-vip are untested." : "")
     }
     let options = ManagingTool.documented.filter { $0 != .etcd }.map(\.option)
     return

@@ -218,6 +218,7 @@ package struct Migrator {
       context.environment + (context.tool == .kubeadm ? context.endpoint?.variables ?? [] : [])
     report.goNoGo = context.goNoGo
     report.joinsWithoutEndpoint = context.joinsWithoutEndpoint
+    report.addsKubeVIP = context.balancers.added.contains { $0.balancer.kind == .kubeVIP }
     report.freeze = context.automationToDisable
     report.abortConditions = context.abortConditions
     report.afterwards = context.afterwards
