@@ -34,6 +34,9 @@ package struct FixAdvice {
   /// Returns the report with the command, and with its part in the fix of each finding. With
   /// `isTopologyOnly`, no command is recommended for other fixes, which saves time.
   package func added(to report: CheckReport, isTopologyOnly: Bool = false) -> CheckReport {
+    var report = report
+    report.withdrawAdviceAgainstAcceptances()
+
     // The recommended command must be able to read the same inputs, which rules out standard input.
     guard options.isRepeatable, report.problems.isEmpty else { return report }
 
@@ -98,11 +101,14 @@ package struct FixAdvice {
         .union(run.result.overruledClusters)
     }
 
-    guard let run = runImprove(for: report, sparing: []) else { return nil }
+    let partlyAccepted = Set(report.findings.filter(\.isPartlyAccepted).compactMap(\.cluster))
+    guard let run = runImprove(for: report, sparing: partlyAccepted) else { return nil }
     let overruled = overruledClusters(run)
     if overruled.isEmpty { return run }
 
-    guard let narrower = runImprove(for: report, sparing: overruled) else { return nil }
+    guard let narrower = runImprove(for: report, sparing: overruled.union(partlyAccepted)) else {
+      return nil
+    }
     return overruledClusters(narrower).isEmpty ? narrower : nil
   }
 

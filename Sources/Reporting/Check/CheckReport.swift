@@ -66,7 +66,8 @@ package struct CheckReport {
     let plannedClusters = Set(planned.map(\.cluster))
     // A finding about a file has no cluster.
     let plannedFiles = Set(planned.filter { $0.cluster == nil }.map(\.span.file))
-    let manual = Set(findings.filter { $0.plannedFix == nil && $0.severity > .note }.map(\.cluster))
+    let remaining = findings.filter { $0.plannedFix == nil && $0.severity > .note }
+    let manual = Dictionary(grouping: remaining, by: \.cluster)
     let byName = Dictionary(fixed.map { ($0.name, $0) }) { first, _ in first }
     for index in clusters.indices {
       let name = clusters[index].name
@@ -77,7 +78,24 @@ package struct CheckReport {
       guard isPlanned, let result = byName[name] else { continue }
 
       clusters[index].fixedCluster = result
-      if !manual.contains(name) { clusters[index].advisedCluster = nil }
+      guard clusters[index].advisedCluster != nil else { continue }
+
+      lazy var isStillFatal = Assessment(result).summaryWithoutFix.overallStanding == .fatal
+      let needsMore = manual[name, default: []].contains {
+        $0.callsForOtherTopology || isStillFatal
+      }
+      if !needsMore { clusters[index].advisedCluster = nil }
+    }
+  }
+
+  /// Drops the result of advice that needs a step which no finding prints, because its risk is accepted.
+  package mutating func withdrawAdviceAgainstAcceptances() {
+    let accepted = Dictionary(grouping: suppressed.map(\.finding), by: \.cluster)
+    for index in clusters.indices where clusters[index].advisedCluster != nil {
+      let name = clusters[index].name
+      let printed = findings.filter { $0.cluster == name }.flatMap(\.helpSteps)
+      let declined = accepted[name, default: []].flatMap(\.helpSteps)
+      if !declined.allSatisfy(printed.contains) { clusters[index].advisedCluster = nil }
     }
   }
 

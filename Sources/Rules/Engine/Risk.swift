@@ -14,6 +14,9 @@ package struct Risk: Hashable, Sendable {
   /// The risk of a `controllerTakeover` requirement that is not met.
   package static let slowTakeover = Risk("controllerTakeover")
 
+  /// The risk for each of several failure domains or machines; empty if there is only one.
+  package var parts: [Risk] { names.count > 1 ? names.map { Risk(type, names: [$0]) } : [] }
+
   /// Creates a risk whose extent is the number of `names`, unless it is given.
   package init(_ type: String = "", names: [String] = [], extent: Int? = nil) {
     self.type = type

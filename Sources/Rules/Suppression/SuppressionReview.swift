@@ -53,21 +53,35 @@ package struct SuppressionReview {
   /// Returns the findings that are not suppressed, and records the others in `accepted`.
   package mutating func filter(_ findings: [Finding], of clusters: [ClusterName]) -> [Finding] {
     let byName = Dictionary(clusters.map { ($0.text, $0) }) { first, _ in first }
-    return findings.filter { finding in
+    return findings.compactMap { finding in
       let file = finding.span.file
       let cluster = finding.cluster.map { byName[$0] ?? ClusterName($0) }
       guard
         let (entry, name) = matchingSuppression(
           of: finding.rule, about: finding.risk, in: cluster, at: finding.span),
         let suppression = files[file]?.entries[entry].suppression
-      else { return true }
+      else {
+        var finding = finding
+        finding.isPartlyAccepted = acceptsPart(of: finding, in: cluster)
+        return finding
+      }
       files[file]?.entries[entry].usedNameIndices.insert(name)
       var risk = SuppressedFinding(
         finding, isInSource: true, reason: suppression.reason,
         wording: suppression.wording(of: suppression.names[name]))
       if case .until(let day) = suppression.limit { risk.expiry = day }
       accepted.append(risk)
-      return false
+      return nil
+    }
+  }
+
+  /// Searches the whole file, because a finding may move to another line as its risk grows.
+  private func acceptsPart(of finding: Finding, in cluster: ClusterName?) -> Bool {
+    let valid = files[finding.span.file]?.entries.filter { !$0.isExpired } ?? []
+    let subjects = valid.flatMap(\.suppression.names).filter { $0.rule == finding.rule }.compactMap(
+      \.subject)
+    return subjects.contains { subject in
+      finding.risk.parts.contains { SuppressionSubject.includes(subject, risk: $0, of: cluster) }
     }
   }
 

@@ -38,6 +38,20 @@ import Testing
     try files.haplan(command(in: output))
     #expect(try files.snapshot() == accepted)
     #expect(try files.haplan("improve c.yaml").stdout.contains("third site"))
+
+    // A fourth node adds to the risk, but there is still no third site.
+    try files.replace("etcd:", with: "    - {name: n4, domains: {site: east}}\netcd:", in: "c.yaml")
+    let grown = try files.haplan("check \(options) c.yaml")
+    #expect(grown.status == 1 && !grown.stdout.contains("improve --write"), "\(grown.stdout)")
+  }
+
+  @Test func `a forecast does not count on the fix for an accepted risk`() throws {
+    let spec =
+      "controlPlane: {count: 2}\netcd: stacked\nloadBalancers: [{name: front, kind: nginx}]\n"
+    let files = try TemporaryDirectory(files: ["c.yaml": spec])
+    #expect(try files.haplan("check c.yaml").stdout.contains("After the fix"))
+    try files.haplan("check --add-ignore --select lb-single-instance --reason budget c.yaml")
+    #expect(try !files.haplan("check c.yaml").stdout.contains("After the fix"))
   }
 
   @Test func `only an explicit unsafe fix removes a suppression that it did not resolve`() throws {
