@@ -150,7 +150,10 @@ package struct DescriptionReader {
 
   /// Reads the value of a key whose words are all known, and returns whether it was understood.
   private mutating func readValue(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
-    if keyTerms.has(.flags) || entry.value.text.hasPrefix("--") { return readFlags(entry, scope) }
+    let firstValue = entry.value.kind == .sequence ? entry.value.item(0) : entry.value
+    if keyTerms.has(.flags) || firstValue?.text.hasPrefix("--") == true {
+      return readFlags(entry, scope)
+    }
 
     // `status: {masters: 2}` and `learners: {count: 1}` do not give the size of the cluster.
     guard !keyTerms.has(.state), !keyTerms.has(.learner) else { return false }

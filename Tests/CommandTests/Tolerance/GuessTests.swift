@@ -9,6 +9,8 @@ import Testing
     ("apiServer: {flags: {etcd-servers: 'https://127.0.0.1:2379'}}", 0),
     ("flags: [--leader-elect=false, --leader-elect=true]", 2),
     ("flags: [--leader-elect=true]", 0),
+    ("scheduler: [--leader-elect-renew-deadline=20s]", 1),
+    ("scheduler: [--leader-elect-renew-deadline=10s]", 0),
     ("loadBalancer: {type: elb, backends: []}", 1),
     ("loadBalancer: {type: elb, backends: {first: '10.7.0.1:6443'}}", 1),
     ("loadBalancer: {type: elb, backends: [10.7.0.1, 10.7.0.2, 10.7.0.3]}", 0),
