@@ -273,17 +273,19 @@ import Testing
     #expect(!output.contains("master-"), "\(output)")
   }
 
-  @Test(arguments: [("", true), ("https://", false)])
-  func `an addition to a list is previewed only if the whole line fits`(scheme: String, fits: Bool)
+  @Test(arguments: [("120", true), ("80", false)])
+  func `an addition to a list is previewed only if the whole line fits`(columns: String, fits: Bool)
     throws
   {
     let text = """
       masters: 3
       etcd: {topology: external, members: [10.1.1.1, 10.1.1.2, 10.1.1.3]}
-      apiServer: {etcd-servers: "\(scheme)10.1.1.1:2379,\(scheme)10.1.1.2:2379"}
+      apiServer: {etcd-servers: "https://10.1.1.1:2379,https://10.1.1.2:2379"}
 
       """
-    let output = try run(["check"], on: text)
+    let files = try TemporaryDirectory(files: ["c.yaml": text])
+    let output = try Haplan.run(["check", "c.yaml"], env: ["COLUMNS": columns], cwd: files.url)
+      .stdout
     let preview = fits ? "  - apiServer: " : "\n"
     #expect(output.contains("\nfix: add 10.1.1.3 to --etcd-servers\n" + preview), "\(output)")
   }
