@@ -12,6 +12,17 @@ import Testing
     #expect(try files.haplan("check .").status == status)
   }
 
+  @Test(arguments: [("5s", "20s", 0), ("20s", "5s", 1)])
+  func `a repeated variable has its last value`(first: String, last: String, status: Int32) throws {
+    let name = "kube_controller_manager_leader_elect_lease_duration"
+    let files = try TemporaryDirectory(files: [
+      "hosts.ini": SampleConfig.inventory,
+      "group_vars/all.yml": "\(name): \(first)\n\(name): \(last)\n",
+    ])
+    let result = try files.haplan("check .")
+    #expect(result.status == status && result.stdout.contains("sets twice"), "\(result)")
+  }
+
   @Test(arguments: [("PROBE_INTERVAL", 0), ("API_INTER", 0), ("fast", 2), ("FAST", 2), ("2_S", 2)])
   func `a placeholder can stand for a duration`(value: String, status: Int32) throws {
     let text = SampleConfig.haproxy.replacing("inter 2s", with: "inter \(value)")

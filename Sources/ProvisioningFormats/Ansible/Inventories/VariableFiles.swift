@@ -150,7 +150,21 @@ package final class VariableFiles {
       return nil
     }
     let parsed = FormatInput(parsing: file).documents
-    problems += parsed.problems
-    return parsed.documents.first.map(\.root).flatMap { $0.kind == .mapping ? $0 : nil }
+    let root = parsed.documents.first.map(\.root).flatMap { $0.kind == .mapping ? $0 : nil }
+    for problem in parsed.problems { add(problem, in: root, of: file) }
+    return root
+  }
+
+  /// Records a problem. Ansible only warns about a variable that is set twice, so that fails no run.
+  private func add(_ problem: InputProblem, in root: DataNode?, of file: SourceFile) {
+    // A duplicate key has a related location: the first occurrence.
+    guard !problem.related.isEmpty,
+      let key = root?.writtenEntries.first(where: { $0.key.span == problem.span })?.key
+    else { return problems.append(problem) }
+
+    let message =
+      "the intended value of `\(key.text)`, which \(file.path) sets twice (Ansible uses the last)"
+    missingFacts.append(
+      MissingFact(about: "cluster", fact: "variables", message: message, span: key.span))
   }
 }
