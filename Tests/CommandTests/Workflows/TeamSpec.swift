@@ -6,7 +6,9 @@ struct TeamSpec: Equatable {
   var hasShortLease = false
   var hasSyntaxError = false
   var hasRequirement = false
-  /// The last day on which the team accepts the risk of two etcd members, if it has accepted that.
+  /// Whether the three nodes are in two zones, although the requirement is to survive a zone.
+  var hasTwoZones = false
+  /// The last day on which the team accepts the risk of two etcd members or zones, if it has accepted that.
   var acceptedUntil: String?
 
   var text: String {
@@ -14,7 +16,7 @@ struct TeamSpec: Equatable {
     # Ask the platform team before you change this file.
     name: \(name)
     controlPlane:
-    \(comment("  ", "etcd-two-members(cluster=\(name))"))  count: \(nodeCount)  # one for each hypervisor
+    \(placement)  # one for each hypervisor
       scheduler:
         flags:
           # The same in every environment.
@@ -26,8 +28,20 @@ struct TeamSpec: Equatable {
     """
   }
 
+  private var placement: String {
+    if hasTwoZones {
+      return comment("  ", "two-zone-control-plane(zone a, cluster=\(name))")
+        + "  zones: {a: 2, b: 1}"
+    }
+    return comment("  ", "etcd-two-members(cluster=\(name))") + "  count: \(nodeCount)"
+  }
+
   private var requirement: String {
     guard hasRequirement else { return "" }
+    if hasTwoZones {
+      return comment("", "requirement-unmet(1 zone a, cluster=\(name))")
+        + "requirements: {survive: [1 zone]}\n"
+    }
     return comment("", "requirement-unmet(1 machine, cluster=\(name))")
       + "requirements: {survive: [1 machine]}\n"
   }

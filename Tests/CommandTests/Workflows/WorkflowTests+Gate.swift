@@ -18,6 +18,7 @@ extension WorkflowTests {
       try gate.take(step, on: index, using: &random)
       try gate.verify(after: "\(step) \(index)")
     }
+    try gate.followAdviceWithAcceptedZone()
   }
 }
 
@@ -94,6 +95,17 @@ private struct Gate {
     #expect(result.status == (spec.failsCheck ? 1 : 0))
     try verifyTable(of: spec)
     return spec
+  }
+
+  /// Breaks the lease of a cluster whose accepted risk is a zone, which the startup error then hides.
+  func followAdviceWithAcceptedZone() throws {
+    let spec = TeamSpec(
+      path: "clusters/zoned.yaml", name: "zoned", hasShortLease: true, hasRequirement: true,
+      hasTwoZones: true, acceptedUntil: TeamSpec.future)
+    try repository.directory.write(spec.path, spec.text)
+
+    _ = try followAdvice(on: spec)
+    #expect(try repository.run(["check", spec.path]).status == 0)
   }
 
   /// Runs the command that `check` prints. It fixes the lease, and keeps the acceptance and the nodes.
