@@ -75,7 +75,9 @@ package struct ClusterFigures {
         value: .init(
           outages.isEmpty ? "nothing" : outages.joined(separator: ", "),
           number: Double(outages.count)), meaning: .lessIsBetter))
-    for service in Service.allCases { figures += Self.figures(of: service, assessment) }
+    for service in Service.allCases {
+      figures += Self.figures(of: service, assessment, besides: other)
+    }
     figures += Self.times(assessment)
     return figures + Self.foundMachineNames(in: cluster, besides: other)
   }
@@ -127,7 +129,9 @@ package struct ClusterFigures {
     ]
   }
 
-  private static func figures(of service: Service, _ assessment: Assessment) -> [Figure] {
+  private static func figures(
+    of service: Service, _ assessment: Assessment, besides other: Cluster?
+  ) -> [Figure] {
     let status = assessment.status(of: service)
     let rank: Double? =
       switch status {
@@ -159,13 +163,15 @@ package struct ClusterFigures {
       func listed(_ name: (Element) -> String) -> String {
         points.isEmpty ? "none" : points.map(name).joined(separator: ", ")
       }
+      let compared = comparablePoints(among: points, with: other)
       figures.append(
         Figure(
           metric: .singlePointsOfFailure, subject: "single points of failure",
           service: service,
           value: .init(
             listed { $0.label }, spoken: listed { "\($0.failureClass.name) \($0.name)" },
-            number: extent(ofSinglePoints: points, in: assessment.cluster)), meaning: .lessIsBetter)
+            number: extent(ofSinglePoints: compared, in: assessment.cluster)),
+          meaning: .lessIsBetter)
       )
     }
     if service == .apiWrite, let availability = assessment.availability(of: service) {
@@ -178,6 +184,17 @@ package struct ClusterFigures {
           meaning: .lessIsBetter))
     }
     return figures
+  }
+
+  /// Returns the single points of failure that count in a comparison. If a machine is one, its zone is
+  /// one too, whether or not it has a label. Adding the first zone labels therefore adds no risk.
+  private static func comparablePoints(among points: [Element], with other: Cluster?) -> [Element] {
+    guard let other, points.contains(where: { $0.failureClass == .machine }) else { return points }
+
+    return points.filter { point in
+      guard case .domain(let level) = point.failureClass else { return true }
+      return other.levels.contains(level)
+    }
   }
 
   /// Returns the number by which single points of failure are compared. An API server that keeps the VIP is one

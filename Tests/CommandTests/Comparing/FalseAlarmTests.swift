@@ -79,6 +79,19 @@ import Testing
     #expect(try diff(from: five, to: slower).stdout.ranges(of: "\n  worse").count == 3)
   }
 
+  @Test(arguments: [(1, 0), (3, 1)])
+  func `a first zone label passes only if a machine was a single point of failure`(
+    nodes: Int, status: Int32
+  ) throws {
+    let unlabeled = "name: lab\ncontrolPlane: {count: \(nodes)}\n"
+    let labeled = "name: lab\ncontrolPlane: {zones: {x: \(nodes)}}\n"
+
+    let result = try diff(from: unlabeled, to: labeled)
+    #expect(result.status == status, "\(result.stdout)")
+    #expect(result.stdout.contains("worse   single points") == (status == 1))
+    #expect(try diff(from: labeled, to: unlabeled).status == 1)
+  }
+
   @Test func `a single point of failure that loses its label is no improvement`() throws {
     let labeled = SampleConfig.spec.replacing("count: 3", with: "zones: {x: 2, y: 1}")
     let result = try diff(from: labeled, to: SampleConfig.spec)
