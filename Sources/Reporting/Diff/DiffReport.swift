@@ -71,9 +71,17 @@ package struct DiffReport {
       }
     }
 
-    /// Returns whether this is a tolerance that only repeats what another fact says about the nodes or etcd.
+    /// Returns whether this fact only repeats what another says about the nodes, etcd or the whole control plane.
     fileprivate func follows(from other: Fact) -> Bool {
-      guard metric == .tolerance, direction == other.direction, isAccepted == other.isAccepted,
+      guard direction == other.direction, isAccepted == other.isAccepted else { return false }
+
+      // The control plane's list includes those of its services. Identical changes share one line instead.
+      if metric == .singlePointsOfFailure {
+        let isIdentical = before.text == other.before.text && after.text == other.after.text
+        return other.metric == metric && other.service == .controlPlane && !isIdentical
+      }
+
+      guard metric == .tolerance,
         let left = after.number, let otherLeft = other.after.number, left >= otherLeft
       else { return false }
 

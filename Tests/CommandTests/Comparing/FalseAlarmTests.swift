@@ -79,6 +79,15 @@ import Testing
     #expect(try diff(from: five, to: slower).stdout.ranges(of: "\n  worse").count == 3)
   }
 
+  @Test func `a new single point of failure of several services takes one line`() throws {
+    func spec(etcdZone: String) -> String {
+      "name: lab\ncontrolPlane: {zones: {x: 1}}\netcd: {topology: external, zones: {\(etcdZone): 1}}\n"
+    }
+
+    let result = try diff(from: spec(etcdZone: "x"), to: spec(etcdZone: "y"))
+    #expect(result.status == 1 && result.stdout.ranges(of: "\n  worse").count == 1)
+  }
+
   @Test(arguments: [(1, 0), (3, 1)])
   func `a first zone label passes only if a machine was a single point of failure`(
     nodes: Int, status: Int32
