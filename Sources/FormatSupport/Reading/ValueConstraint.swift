@@ -45,7 +45,7 @@ package struct ValueConstraint: Sendable {
       value.span)
   }
 
-  /// Whether `text` is written like `CHECK_FALL`, which is no typo of a number or a keyword.
+  /// Whether `text` is written like `CHECK_FALL`, which cannot be a typo of a number or a keyword.
   private static func isVariableName(_ text: String) -> Bool {
     text.utf8.first?.isUppercase == true && text.hasSubstring("_")
       && text.utf8.allSatisfy { $0.isNamePart && !$0.isLowercase }

@@ -20,7 +20,8 @@ extension Comparison {
   }
 
   /// Without a known load balancer, the figures omit the clients' path to the API. A first VIP brings that
-  /// path into them, so it is no regression if the VIP ignores a crash of its node's API server or etcd member.
+  /// path into them. If the VIP stays on a node whose API server or etcd member has crashed, the figures
+  /// drop, but that is not a regression.
   static func excusingFirstVIP(
     _ facts: [DiffReport.Fact], _ before: Cluster, _ after: Cluster
   ) -> [DiffReport.Fact] {

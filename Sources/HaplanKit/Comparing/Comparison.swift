@@ -14,7 +14,7 @@ package struct Comparison {
     package let report: CheckReport
     /// The path prefix that distinguishes this side's files from the other's.
     let root: String
-    /// Whether the side is an earlier commit, which nobody can repair.
+    /// Whether the side is an earlier commit, whose files can no longer be fixed.
     package var isHistory = false
     let settings: RuleSettings
     private var clustersByFile: [FileID: [Cluster]] = [:]

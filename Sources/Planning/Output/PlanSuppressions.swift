@@ -20,7 +20,7 @@ enum PlanSuppressions {
   }
 
   /// Returns whether a finding is about losing one of several failure domains, and the user stated no goal.
-  /// Nobody has accepted that risk then. A single domain is the user's own choice.
+  /// In that case, the user has not accepted the risk. A single domain is the user's own choice.
   private static func isLeftToUser(_ finding: Finding, in plan: Plan) -> Bool {
     let request = plan.request
     guard Catalog.rule(named: finding.rule)?.about.tradeoff == .fewDomains,
