@@ -86,6 +86,31 @@ import Testing
     #expect(try files.read("c.yaml") == text)
   }
 
+  @Test(arguments: [("", true), ("  kubelet --node-ip=10.7.0.1\n", false)])
+  func `a value is fixed only if all of it was understood`(line: String, isFixed: Bool) throws {
+    let text =
+      "masters: 3\netcd: stacked\nflags: |\n  kube-scheduler --leader-elect-lease-duration=5s\n"
+      + line
+    let files = try TemporaryDirectory(files: ["c.yaml": text])
+
+    #expect(try files.haplan("check --fix --unsafe-fixes c.yaml").status == (isFixed ? 0 : 1))
+    #expect(try files.read("c.yaml") == (isFixed ? text.replacing("5s", with: "15s") : text))
+  }
+
+  @Test(arguments: [("v1.15.3", false), ("v1.16.0", true)])
+  func `readyz is advised only for a release that has it`(version: String, isAdvised: Bool) throws {
+    let healthz = SampleConfig.haproxy.replacing(
+      "default-server", with: "option httpchk GET /healthz\n  default-server check-ssl verify none")
+    let kubeadm = SampleConfig.kubeadm.replacing("v1.32.1", with: version)
+      .replacing("v1beta4", with: "v1beta2")
+
+    for proxy in [SampleConfig.haproxy, healthz] {
+      let files = try TemporaryDirectory(files: ["kubeadm.yaml": kubeadm, "lb/haproxy.cfg": proxy])
+      let output = try files.haplan("check -v .").stdout
+      #expect(output.contains("/readyz") == isAdvised, "\(output)")
+    }
+  }
+
   @Test func `made-up backends are marked`() throws {
     let text = "masters: 3\netcd: stacked\nloadBalancer: {type: nlb, backends: [10.7.0.2:6443]}\n"
     let files = try TemporaryDirectory(files: ["c.yaml": text])
