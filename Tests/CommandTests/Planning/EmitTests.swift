@@ -60,8 +60,9 @@ import Testing
       let check = try Haplan.run(
         ["check", "--profile", "prod", "-o", "json", plan.directory.path])
       var loud = try check.findings().filter { $0["severity"] as? String != "note" }
-      // A plan accepts the loss of a zone only if the user has stated the goals.
-      if plan.result.stderr.contains("Assumed: the cluster must survive") {
+      // A plan accepts the loss of one of several zones only if the user has stated the goals.
+      let offersSeveralZones = Set(plan.request.matches(of: /zone-\d/).map(\.output)).count > 1
+      if offersSeveralZones, plan.result.stderr.contains("Assumed: the cluster must survive") {
         loud.removeAll { $0["category"] as? String == "failure-domain" }
       }
       let others = loud.filter { $0["rule"] as? String != "placeholder-left" }

@@ -12,6 +12,8 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
   let result: Haplan.Result
   /// The plan's own spec.
   let spec: String
+  /// The request that `plan` read from standard input, if any.
+  let request: String
 
   /// The parent directory of all plans, which exists until the tests end.
   private static let top = Result { try TemporaryDirectory() }
@@ -38,6 +40,7 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
   init?(_ title: String, words: [String], text: String, tools: [String]) throws {
     self.title = title
     self.tools = tools
+    request = text
     directory = try Self.top.get().file(UUID().uuidString)
     spec = try Haplan.run(["plan"] + words, text: text).stdout
     guard !spec.isEmpty else { return nil }
