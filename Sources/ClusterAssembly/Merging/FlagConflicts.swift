@@ -14,10 +14,19 @@ extension ClusterBuilder {
     guard !described.isEmpty else { return }
     for document in documents where !document.part.declaresIntendedState {
       guard let machine = node(of: document) else { continue }
-      for set in document.part.flagSets {
+      for set in Self.withoutOverriddenDefaults(document.part.flagSets) {
         recordFlagConflicts(
           of: set, on: machine, with: described.filter { $0.component == set.component })
       }
+    }
+  }
+
+  /// Returns a file's flag sets without the installer's defaults that the file itself overrides.
+  private static func withoutOverriddenDefaults(_ sets: [FlagSet]) -> [FlagSet] {
+    sets.map { set in
+      guard set.style == .derived else { return set }
+      let written = sets.filter { $0.component == set.component && $0.style != .derived }
+      return set.keepingFlags { flag in written.allSatisfy { $0.flag(flag.name) == nil } }
     }
   }
 
