@@ -140,14 +140,29 @@ package struct Topics: Sendable {
       L = lease duration (15 s), D = renew deadline (10 s) and R = retry period (2 s).
       client-go requires L > D and D > 1.2 × R.
 
-        failover after a crash   more than L - R, at most L + 4.4 × R   13 to 23.8 s
+        failover after a crash   L - R to F + L + 2.2 × R           13 to 23.8 s
         old leader steps down    D to R + D after its last renewal
-        safety margin            floor(L) - D - R                       3 s
+        safety margin            floor(L) - D - R                   3 s
 
-      A standby polls every R × (1 + 1.2 × random), or 2 to 4.4 s. The lease duration
-      is stored in whole seconds. With a negative margin, a standby can take over
-      while the old leader is still active. A positive margin does not rule that out,
-      because client-go provides no fencing.
+      A standby polls every R × (1 + 1.2 × random), or 2 to 4.4 s, and counts L from
+      F, the time at which it first reads the last renewal. If one machine or failure
+      domain can hold both this leader and etcd's, that read waits for an etcd
+      election of up to T (see below). It times out after D / 2, or at least 1 s.
+
+        F if the leaders cannot fail together   2.2 × R
+        F if T is shorter than the timeout      max(2.2 × R, T)     4.4 s
+        F otherwise                             T + 2.2 × R
+
+      The lease duration is stored in whole seconds. With a negative margin, a standby
+      can take over while the old leader is still active. A positive margin does not
+      rule that out, because client-go provides no fencing.
+
+      To set a limit, pass --failover 10s to plan, check or improve, or require
+      controllerTakeover. haplan chooses the longest timings that meet it, in the
+      ratio 15:10:2. D stays at least 3 s, and a second above two election timeouts;
+      below that, only L and R shrink. The shortest limit is 8 s for stacked etcd with
+      its default timings. A limit does not cover the clients of a failed API server,
+      or an API server that keeps sending requests to a failed etcd member.
 
       etcd
 
@@ -155,12 +170,13 @@ package struct Topics: Sendable {
       the leader crashes, a follower starts an election E to 2E - 1 intervals after
       the last heartbeat. Split votes add to these times.
 
-        election            (E - 2) × h to (2E - 1) × h                  0.8 to 1.9 s
+        election            (E - 2) × h to T = (2E - 1) × h              0.8 to 1.9 s
         mean, m survivors   h × (E - 1 + sum of (1 - k/E)^m, 0 < k < E)  1.185 s (m=2)
         client failover     immediate, or after a 30 s + 10 s keepalive  0 to 40 s
 
       Under load, an API server leaves a member that lost power after about 10 s.
-      k3s and RKE2 default to 500 ms and 5,000 ms, and kubespray to 250 and 5,000.
+      k3s and RKE2 default to 500 ms and 5,000 ms, and kubespray to 250 and 5,000,
+      so a controller manager or scheduler failover can take up to 34 s there.
 
       Latency is not modeled. For a slow link or disk, set --heartbeat-interval to
       the longest round trip between members, or to the 99th percentile of
@@ -186,7 +202,7 @@ package struct Topics: Sendable {
       time out, and a standby that connects through the endpoint takes over later.
 
         clientReconnect      a ping after 30 s + a 15 s timeout   0 to 45 s
-        takeoverAfterHang    at most L + 4.4 × R + 45 s           13 to 68.8 s
+        takeoverAfterHang    at most the failover above + 45 s    13 to 68.8 s
 
       Worker nodes
 

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import FormatSupport
 internal import HaplanFormats
 package import Syntax
@@ -57,6 +58,16 @@ package final class ClusterEditor {
   ) -> [TextEdit]? {
     let patch = SpecPatch(text: text, additions: additions.filter { $0.action == .add })
     return spec(at: anchor).flatMap { patch.edits(ofSpec: $0, from: old, to: new) }
+  }
+
+  /// Returns the edits that give components their first leader election timings.
+  package func edits(adding timings: LeaseTimings, on components: [Component], at anchor: Span)
+    -> [TextEdit]?
+  {
+    let spec = spec(at: anchor)
+    guard let root = spec ?? description(at: anchor)?.root else { return nil }
+    return NewLeaseSection(root: root, isSpec: spec != nil, text: text)
+      .edits(setting: timings, on: components)
   }
 
   /// Returns whether the cluster is written in the user's own keys.

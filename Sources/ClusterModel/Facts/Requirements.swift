@@ -47,7 +47,7 @@ public struct Requirements: Sendable {
   /// The maximum unavailability of `api-write`, as a fraction of time from 0 to 1.
   public var unavailability: Located<Double>?
   /// The maximum leader takeover time, in nanoseconds.
-  public let controllerTakeover: Located<Int64>?
+  public var controllerTakeover: Located<Int64>?
   /// The minimum remaining validity of certificates, in seconds.
   public let certificatesValidFor: Located<Int>?
   /// The maximum time between etcd backups, in seconds.

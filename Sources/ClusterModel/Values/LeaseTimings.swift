@@ -13,6 +13,15 @@ public struct LeaseTimings: Hashable, Sendable {
     self.retryPeriod = retryPeriod
   }
 
+  /// Returns one of the three durations.
+  public subscript(timing: LeaderElection.Timing) -> Int64 {
+    switch timing {
+    case .lease: lease
+    case .renewDeadline: renewDeadline
+    case .retryPeriod: retryPeriod
+    }
+  }
+
   /// client-go tools/leaderelection `JitterFactor`.
   public static let jitterFactor = 1.2
 

@@ -63,9 +63,9 @@ extension Assessment {
     // A first standby turns an unproven takeover time into one that may be too long.
     if !improvement.blockingRules.isEmpty,
       let limit = cluster.stated.requirements?.controllerTakeover,
-      let timings = Self.timings(within: limit.value)
+      let retiming = retiming(within: limit.value)
     {
-      all.append(.retime(Component.electing, timings))
+      all.append(retiming)
     }
     guard var advice = all.isEmpty ? nil : advice(with: all, goals) else { return nil }
     for remedy in all where all.count <= Self.maxRemediesToMinimize {

@@ -75,10 +75,7 @@ package enum Remedy: Sendable {
 
   /// Returns the flags that set the timings.
   package static func flags(_ timings: LeaseTimings) -> [(name: String, value: String)] {
-    zip(
-      LeaderElection.Timing.allCases, [timings.lease, timings.renewDeadline, timings.retryPeriod]
-    )
-    .map { ($0.flag, GoDuration.format($1)) }
+    LeaderElection.Timing.allCases.map { ($0.flag, GoDuration.format(timings[$0])) }
   }
 
   private static func setting(
@@ -114,8 +111,7 @@ extension Assessment {
     guard outcome.status == .notMet else { return nil }
     let remedy: Remedy? =
       switch outcome.kind {
-      case .takeover(let limit, _):
-        Self.timings(within: limit).map { .retime(outcome.slowComponents, $0) }
+      case .takeover(let limit, _): retiming(within: limit)
       case .certificateOrBackup:
         cluster.stated.requirements?.dataLoss.flatMap {
           $0.span == outcome.span ? .backUp(every: $0.value) : nil
@@ -129,25 +125,9 @@ extension Assessment {
     return result == .verified ? remedy : nil
   }
 
-  /// Returns the default timings, or else the longest ones in the same ratio of 15:10:2 whose worst
-  /// case is within the limit. A Lease stores whole seconds.
-  package static func timings(within limit: Int64) -> LeaseTimings? {
-    let candidates = (1...15).reversed().lazy.map { (lease: Int64) in
-      let renewDeadline = lease * 2 / 3 * LeaseTimings.second
-      return LeaseTimings(
-        lease: lease * LeaseTimings.second, renewDeadline: renewDeadline,
-        retryPeriod: renewDeadline / 5)
-    }
-    return candidates.first { $0.takeOver(within: limit) }
-  }
-}
-
-extension LeaseTimings {
-  /// Returns whether a standby takes over within a limit in nanoseconds, even in the worst case.
-  package func takeOver(within limit: Int64) -> Bool {
-    TakeoverTimes(self).map {
-      $0.latestSeconds(standbyRetry: $0.retrySeconds) <= Double(limit) / 1e9
-    }
-      ?? false
+  /// Returns the change of timings that a limit on the takeover time needs, if one is possible.
+  func retiming(within limit: Int64) -> Remedy? {
+    guard case .set(let timings, let components) = leaseChoice(within: limit) else { return nil }
+    return .retime(components, timings)
   }
 }

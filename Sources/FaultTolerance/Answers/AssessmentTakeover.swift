@@ -4,29 +4,47 @@ extension Assessment {
   /// Returns the time from a leader's crash until a standby controller manager or scheduler takes
   /// over.
   ///
-  /// The time is unknown if there is one replica, or if the flags are unknown, invalid or disable
-  /// leader election. The mean requires a known number of replicas with identical timings.
+  /// The worst case includes an etcd election if one failure can take down both leaders. The mean does
+  /// not, and requires a known number of replicas with identical timings.
+  ///
+  /// The time is unknown if there is one replica, if the flags are unknown, invalid or disable leader
+  /// election, or if it depends on an unresolved timing of etcd.
   package func takeover(of component: Component) -> Takeover {
-    let invocations = cluster.invocations(of: component)
-    guard component.electsLeader, !invocations.isEmpty else { return .unknown }
+    guard let election = cluster.electionBeforeTakeover else { return .unknown }
+    return takeover(of: component, afterElection: election)
+  }
 
-    let standbys = cluster.isControlPlaneComplete ? invocations.count - 1 : nil
-    if standbys == 0 { return .unknown }
+  /// Returns the takeover time if etcd has no leader for the first `election` seconds.
+  package func takeover(of component: Component, afterElection election: Double) -> Takeover {
+    let replicaCount = cluster.invocations(of: component).count
+    let standbys = cluster.isControlPlaneComplete ? replicaCount - 1 : nil
+    guard standbys != 0, let replicas = replicaTimings(of: component),
+      let latest = TakeoverTimes.latestSeconds(of: replicas, afterElection: election)
+    else { return .unknown }
 
-    var timings: [TakeoverTimes] = []
-    for invocation in representativeInvocations(of: component) ?? invocations {
-      let election = LeaderElection(invocation)
-      guard election.elect.value == true, let timing = election.timings.flatMap(TakeoverTimes.init)
-      else { return .unknown }
-      timings.append(timing)
-    }
-
-    let isUniform = Set(timings).count == 1
+    let times = replicas.compactMap(TakeoverTimes.init)
+    let isUniform = Set(times).count == 1
     var mean: Double?
-    if isUniform, let standbys { mean = timings.first?.meanSeconds(standbys: standbys) }
+    if isUniform, let standbys { mean = times.first?.meanSeconds(standbys: standbys) }
     return Takeover(
-      earliestSeconds: timings.map(\.earliestSeconds).min(), meanSeconds: mean,
-      latestSeconds: latest(timings), marginSeconds: timings.map(\.marginSeconds).min())
+      earliestSeconds: times.map(\.earliestSeconds).min(), meanSeconds: mean,
+      latestSeconds: latest, marginSeconds: times.map(\.marginSeconds).min())
+  }
+
+  /// Returns whether only an unresolved timing of etcd keeps the takeover time unknown.
+  package func lacksOnlyEtcdTimings(forTakeoverOf component: Component) -> Bool {
+    cluster.electionBeforeTakeover == nil && takeover(of: component, afterElection: 0) != .unknown
+  }
+
+  /// Returns the timings of each replica, or `nil` unless all are known to elect a leader with known timings.
+  func replicaTimings(of component: Component) -> [LeaseTimings]? {
+    let invocations = representativeInvocations(of: component) ?? cluster.invocations(of: component)
+    guard component.electsLeader, !invocations.isEmpty else { return nil }
+
+    let timings = invocations.map(LeaderElection.init).compactMap { election in
+      election.elect.value == true ? election.timings : nil
+    }
+    return timings.count == invocations.count ? timings : nil
   }
 
   /// Returns the command lines that stand for all nodes, if the user gave the number of nodes but
@@ -40,18 +58,5 @@ extension Assessment {
     let areSomeMissing = seen.count < all.count
     guard areSomeMissing, seen.contains(where: \.hasKnownFlags) else { return nil }
     return seen
-  }
-
-  /// Returns the longest possible failover in seconds, given the timings of each replica. Any
-  /// replica may be the leader that crashes, and the standby with the shortest retry period bounds
-  /// the wait.
-  private func latest(_ timings: [TakeoverTimes]) -> Double? {
-    let latestByLeader = timings.indices.map { leader in
-      let standbyRetries = timings.indices.filter { $0 != leader }.map { timings[$0].retrySeconds }
-      // If only one replica is known, its standbys are assumed to have the same timings.
-      let fastestRetry = standbyRetries.min() ?? timings[leader].retrySeconds
-      return timings[leader].latestSeconds(standbyRetry: fastestRetry)
-    }
-    return latestByLeader.max()
   }
 }

@@ -26,6 +26,10 @@ package struct EvidenceGap: Sendable {
   package let step: String
   package var span: Span?
 
+  static let hiddenEtcdTimings = EvidenceGap(
+    reach: .takeover, reason: "etcd's election timeout may be set in options that were not read",
+    step: "add the file that sets the rest of etcd's options")
+
   private static let inConfig = "under `clusters` in .haplan.yaml"
 }
 

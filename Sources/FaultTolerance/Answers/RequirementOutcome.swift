@@ -202,13 +202,16 @@ extension Assessment {
   }
 
   private func outcome(ofTakeover limit: Located<Int64>) -> RequirementOutcome {
+    let limitSeconds = Double(limit.value) / 1e9
     var latest: [Component: Double] = [:]
     for component in Component.electing {
-      latest[component] = takeover(of: component).latestSeconds
+      // If etcd's timings are unresolved, the lease alone can still exceed the limit.
+      let leaseAlone = takeover(of: component, afterElection: 0).latestSeconds ?? 0
+      latest[component] =
+        takeover(of: component).latestSeconds ?? (leaseAlone > limitSeconds ? leaseAlone : nil)
     }
 
     // One slow component breaks the requirement, but meeting it needs the times of all components.
-    let limitSeconds = Double(limit.value) / 1e9
     let status: RequirementOutcome.Status =
       if latest.values.contains(where: { $0 > limitSeconds }) {
         .notMet
@@ -225,6 +228,9 @@ extension Assessment {
     // The times prove nothing if some are assumed, or if a component may not start at all.
     if let gap = evidenceGaps.first(where: { $0.reach == .takeover }) {
       return outcome.unproven(because: .gap(gap))
+    }
+    if cluster.canLoseBothLeaders, cluster.mayHideEtcdTimings {
+      return outcome.unproven(because: .gap(.hiddenEtcdTimings))
     }
     if let startupDoubt = cluster.stated.doubts.first(where: { $0.effect == .outage }) {
       return outcome.unproven(because: .gap(EvidenceGap(startupDoubt)))

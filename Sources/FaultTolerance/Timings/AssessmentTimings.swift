@@ -134,7 +134,7 @@ extension Cluster {
   }
 
   /// etcd's timers in milliseconds, unless a flag sets them (k3s pkg/etcd/etcd.go, kubespray's role defaults).
-  var defaultEtcdTiming: (heartbeat: Int64, election: Int64) {
+  package var defaultEtcdTiming: (heartbeat: Int64, election: Int64) {
     etcdTiming(setBy: installerWithDefaults)
   }
 

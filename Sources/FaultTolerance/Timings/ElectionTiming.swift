@@ -5,6 +5,7 @@
 /// `resetRandomizedElectionTimeout`).
 struct ElectionTiming {
   let heartbeatMilliseconds: Int64
+  let timeoutMilliseconds: Int64
   /// The election timeout in ticks.
   let ticks: Int
 
@@ -14,6 +15,7 @@ struct ElectionTiming {
       electionMilliseconds / heartbeatMilliseconds >= 5
     else { return nil }
     self.heartbeatMilliseconds = heartbeatMilliseconds
+    timeoutMilliseconds = electionMilliseconds
     ticks = Int(electionMilliseconds / heartbeatMilliseconds)
   }
 

@@ -23,10 +23,37 @@ struct TakeoverTimes: Hashable {
   /// The best case: the leader dies just before a renewal, and a standby saw the last one at once.
   var earliestSeconds: Double { recordedLeaseSeconds - retrySeconds }
 
-  /// Returns the worst case: the leader dies just after a renewal. The standby polls every 1 to 2.2
-  /// retry periods (`JitterFactor`), and is one full poll late for both the renewal and the expiry.
-  func latestSeconds(standbyRetry: Double) -> Double {
-    recordedLeaseSeconds + 2 * (1 + LeaseTimings.jitterFactor) * standbyRetry
+  /// Returns the worst case for a component, given the timings of each replica, or `nil` if client-go
+  /// would reject one. etcd has no leader for the first `election` seconds.
+  ///
+  /// Any replica may be the leader that dies just after a renewal. A standby counts the lease from the
+  /// time at which it first reads that renewal, so the quickest standby bounds the wait.
+  static func latestSeconds(of replicas: [LeaseTimings], afterElection election: Double) -> Double?
+  {
+    let times = replicas.compactMap(TakeoverTimes.init)
+    guard times.count == replicas.count else { return nil }
+
+    let delays = times.map { $0.standbyDelay(afterElection: election) }
+    let latestByLeader = times.indices.map { leader in
+      let standbyDelays = times.indices.filter { $0 != leader }.map { delays[$0] }
+      // If only one replica is known, its standbys are assumed to have the same timings.
+      return times[leader].recordedLeaseSeconds + (standbyDelays.min() ?? delays[leader])
+    }
+    // A floating-point error must not put a time above a limit that it equals.
+    return latestByLeader.max().map { ($0 * 1e9).rounded() / 1e9 }
+  }
+
+  /// Returns the most seconds that a standby adds to the lease: until it has read the last renewal, and
+  /// from the expiry to its next poll.
+  ///
+  /// It polls every 1 to 2.2 retry periods (`JitterFactor`). A read blocks while etcd has no leader. It
+  /// times out after half the renew deadline or a second (resourcelock `NewFromKubeconfig`), and is
+  /// then repeated one poll later.
+  private func standbyDelay(afterElection election: Double) -> Double {
+    let poll = (1 + LeaseTimings.jitterFactor) * retrySeconds
+    let requestTimeout = max(1, renewSeconds / 2)
+    let firstRead = election < requestTimeout ? max(poll, election) : election + poll
+    return firstRead + poll
   }
 
   /// Returns the mean over the crash time and the standbys' poll times.

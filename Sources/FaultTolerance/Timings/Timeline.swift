@@ -157,16 +157,28 @@ extension Assessment {
   }
 
   private func takeoverEvent(_ component: Component) -> TimelineEvent {
-    event(
-      component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover,
-      takeover(of: component),
-      setting(LeaderElection.Timing.lease.flag, of: component, default: "15s"),
-      orElse: cluster.invocations(of: component).contains {
-        LeaderElection($0).elect.value == false
-      }
-        ? "leader election is off"
-        : "it needs valid values of --leader-elect-lease-duration and --leader-elect-retry-period",
+    let time = takeover(of: component)
+    var lease = setting(LeaderElection.Timing.lease.flag, of: component, default: "15s")
+    if time != takeover(of: component, afterElection: 0) {
+      lease.text = "any etcd election, plus " + lease.text
+    }
+
+    return event(
+      component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover, time, lease,
+      orElse: reasonForUnknownTakeover(of: component),
       triggers(elements(of: component.failureClass)))
+  }
+
+  private func reasonForUnknownTakeover(of component: Component) -> String {
+    if cluster.invocations(of: component).contains(where: {
+      LeaderElection($0).elect.value == false
+    }) {
+      return "leader election is off"
+    }
+    if lacksOnlyEtcdTimings(forTakeoverOf: component) {
+      return "it needs the values of etcd's --election-timeout and --heartbeat-interval"
+    }
+    return "it needs valid values of --leader-elect-lease-duration and --leader-elect-retry-period"
   }
 
   /// Without a version, the times cover the default grace periods before and since Kubernetes 1.32.

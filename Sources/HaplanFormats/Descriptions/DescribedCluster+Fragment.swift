@@ -178,13 +178,15 @@ extension DescribedCluster {
       part.stated.management = Management(tool.value, evidence: .declaration)
     }
 
-    guard !description.goals.isEmpty || description.unavailability != nil else { return }
+    let hasLimit = description.unavailability != nil || description.takeoverLimit != nil
+    guard !description.goals.isEmpty || hasLimit else { return }
     var requirements =
       part.stated.requirements
       ?? Requirements(
         survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
     requirements.survive += description.goals
     requirements.unavailability = requirements.unavailability ?? description.unavailability
+    requirements.controllerTakeover = requirements.controllerTakeover ?? description.takeoverLimit
     part.stated.requirements = requirements
   }
 

@@ -91,6 +91,7 @@ extension ClusterFragment {
     if let unavailability = stated.requirements?.unavailability {
       spans.append(unavailability.span)
     }
+    if let takeover = stated.requirements?.controllerTakeover { spans.append(takeover.span) }
     return spans
   }
 }

@@ -15,6 +15,8 @@ extension Description {
 
     if unavailability != nil, let shared = outer.unavailability { overridden.append(shared.span) }
     unavailability = unavailability ?? outer.unavailability
+    if takeoverLimit != nil, let shared = outer.takeoverLimit { overridden.append(shared.span) }
+    takeoverLimit = takeoverLimit ?? outer.takeoverLimit
     endpointPolicy = endpointPolicy ?? outer.endpointPolicy
     tool = tool ?? outer.tool
     workers = workers ?? outer.workers

@@ -50,6 +50,7 @@ package struct Description {
   var settings: [Setting] = []
   var goals: [Requirements.Survive] = []
   var unavailability: Located<Double>?
+  var takeoverLimit: Located<Int64>?
   /// The VIPs that are written with a prefix length.
   var networks: [IPNetwork] = []
   var tool: Located<ManagingTool>?

@@ -38,6 +38,16 @@ extension DescriptionReader {
     return true
   }
 
+  /// Reads `controllerTakeover: 10s` outside of `requirements`, or in another letter case.
+  private mutating func readTakeoverLimit(_ entry: Entry, words: [String]) -> Bool {
+    guard words == ["controller", "takeover"], result.takeoverLimit == nil,
+      let limit = RequirementsReader.duration(entry.value.text)
+    else { return false }
+
+    result.takeoverLimit = Located(limit, entry.value.span)
+    return true
+  }
+
   /// Reads `failures_to_tolerate: 2`, `survive_zone_loss: true`, `mustSurvive: zone`,
   /// `tolerate: {nodes: 1}` or `sla: {node_failures: 2}`, and returns whether the entry is such a goal.
   /// `outer` has the words of the enclosing keys, so that `tolerate: {nodes: 1}` reads as `tolerate_nodes: 1`.
@@ -46,7 +56,9 @@ extension DescriptionReader {
     guard !scope.isInsideMachine, scope.domains.isEmpty else { return false }
 
     let words = outer + KeyTerms.words(of: entry.key.text).map(\.inLowercase)
-    if readAvailability(entry, words: words) { return true }
+    if readAvailability(entry, words: words) || readTakeoverLimit(entry, words: words) {
+      return true
+    }
     guard let key = Self.goalKey(entry.key.text, words: words, in: scope) else { return false }
 
     if let count = Self.failureCount(in: entry.value, under: key) {

@@ -180,7 +180,8 @@ package struct RequirementsReader {
     return Double(remainder) / Double(scale) / 100
   }
 
-  private mutating func readFailoverTime(_ node: DataNode?) -> Located<Int64>? {
+  /// Reads the value of `controllerTakeover` in nanoseconds.
+  package mutating func readFailoverTime(_ node: DataNode?) -> Located<Int64>? {
     guard let node else { return nil }
     guard let value = Self.duration(node.text) else {
       problems.report(
@@ -192,7 +193,7 @@ package struct RequirementsReader {
   }
 
   /// Parses a Go duration into nanoseconds, allowing a leading number of days: `180d`, `1d12h`.
-  static func duration(_ text: String) -> Int64? {
+  package static func duration(_ text: String) -> Int64? {
     guard let dayUnit = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
     // The limit keeps the nanoseconds within `Int64`.
     guard let days = Double(text[..<dayUnit]), days >= 0, days < 100_000 else { return nil }

@@ -324,7 +324,8 @@ package enum ClusterSchema {
         example: "{node: 1}"),
       .init("availability", availability, "Minimum availability of API writes."),
       .init(
-        "controllerTakeover", .text(example: "30s"), "Maximum time for a leader failover."),
+        "controllerTakeover", .text(example: "30s"),
+        "Maximum time until a standby controller manager or scheduler takes over."),
     ] + certificateAndBackupKeys)
 
   private static let failureRateKeys: [ObjectShape.Key] = [

@@ -18,6 +18,7 @@ struct ClusterChecker: Sendable {
   private let needsOnlyErrors: Bool
   /// Verifies advice by running the rules on the changed cluster; `nil` if no advice is needed.
   private let adviceCheck: RuleCheck?
+  private let editors = ClusterEditors()
 
   init(_ reading: Reading, settings: RuleSettings, detail: Checking.Detail) {
     self.reading = reading
@@ -105,7 +106,7 @@ struct ClusterChecker: Sendable {
   private func run(_ rules: [any Rule.Type], in view: ClusterView) -> [Finding] {
     RuleEngine.findings(
       in: view, rules: rules, loudness: settings.severity,
-      edits: EditBuilder(cluster: view.cluster, files: reading.files).edits)
+      edits: EditBuilder(cluster: view.cluster, files: reading.files, editors: editors).edits)
   }
 }
 

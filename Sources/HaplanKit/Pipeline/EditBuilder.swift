@@ -9,6 +9,7 @@ internal import Syntax
 struct EditBuilder {
   let cluster: Cluster
   let files: [SourceFile]
+  let editors: ClusterEditors
   private let configs = LoadBalancerConfigCache()
 
   /// Returns the edits for a fix in order, or none if the format cannot express one of its changes.
@@ -59,6 +60,11 @@ struct EditBuilder {
       let set = cluster.flagSets[index]
       let place = set.flag(name)?.valueSpan ?? insertionPoint(in: set)
       return files[place.file].flatMap { FlagEditing.set(name, to: value, in: set, file: $0) }
+    case .addLeaseTimings(let timings, let components, let document):
+      guard let file = files[document.anchor.file] else { return nil }
+      return editors.edits(of: file) {
+        $0.edits(adding: timings, on: components, at: document.anchor)
+      }
     case .removeFlag: return nil
     case .changeBalancer(let index, let change):
       guard cluster.balancers.indices.contains(index) else { return nil }

@@ -42,6 +42,9 @@ extension Options {
     return options
   }
 
+  /// Whether a flag states a requirement.
+  var hasRequirements: Bool { !survive.isEmpty || takeoverLimit != nil }
+
   /// Whether a second command would read the same inputs from the flags that `command` writes.
   package var isRepeatable: Bool {
     !paths.contains("-") && collectors.isEmpty && live == LiveOptions()
@@ -65,6 +68,7 @@ extension Options {
 
   private var checkFlags: [String] {
     var flags = surviveFlags
+    if let takeoverLimit { flags += ["--failover", GoDuration.format(takeoverLimit)] }
     if let kubernetesVersion { flags += ["--kubernetes-version", kubernetesVersion] }
     if !selected.isEmpty { flags += ["--select", selected.sorted().joined(separator: ",")] }
     if !ignored.isEmpty { flags += ["--ignore", ignored.sorted().joined(separator: ",")] }

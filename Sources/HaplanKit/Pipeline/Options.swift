@@ -13,6 +13,8 @@ package struct Options: Sendable, Equatable {
   package var profile: Profile?
   /// Failures that every cluster must survive, in addition to its other requirements.
   package var survive: [Requirements.Survive] = []
+  /// The limit on every cluster's takeover time in nanoseconds, unless the cluster has a lower one.
+  package var takeoverLimit: Int64?
   /// The failure rate of each type of machine, component or failure domain, which overrides a spec's.
   package var failureRates: [String: Assumptions.FailureRate] = [:]
   /// Whether templates and unsupported files that a scan finds are problems too.

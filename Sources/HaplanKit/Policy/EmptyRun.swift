@@ -17,7 +17,7 @@ enum EmptyRun {
     let inventory = inventories.first
     let file = inventory?.file.id ?? first
     let isRequired =
-      !options.survive.isEmpty || reading.fragments.contains { $0.stated.requirements != nil }
+      options.hasRequirements || reading.fragments.contains { $0.stated.requirements != nil }
       || reading.configurations.values.contains(where: \.hasRequirements)
     let about = NoClusterChecked.about
     let grade = isRequired ? NoClusterChecked.requiredGrade : about.grades[0]

@@ -8,6 +8,12 @@ extension EmittedCluster {
   /// which shorter leases would not outlast, so those bring etcd's own defaults with them.
   private func changedTimings(of component: Component) -> [(String, String)] {
     guard component == .etcd else { return request.changedTimings(of: component) }
+
+    // A plan with a limit on the takeover time has already decided on etcd's timings.
+    if request.takeoverLimit != nil {
+      return request.settings.statesEtcdTimings ? request.timings(of: .etcd) : []
+    }
+
     let isChanged = (Component.electing + [.etcd]).contains {
       !request.changedTimings(of: $0).isEmpty
     }

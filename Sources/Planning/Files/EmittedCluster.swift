@@ -33,7 +33,7 @@ struct EmittedCluster {
   private(set) var machines: [Machine] = []
 
   var tools: [ArtifactTool] { request.tools }
-  var installer: ArtifactTool? { tools.first { $0.kind == .controlPlane } }
+  var installer: ArtifactTool? { request.installer }
   var installerName: String { installer?.rawValue ?? "" }
   var proxy: ArtifactTool? { tools.first { $0.kind == .proxy } }
   /// Whether the load balancers have no machines of their own.

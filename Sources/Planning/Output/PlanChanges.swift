@@ -27,7 +27,7 @@ struct PlanChanges {
   /// The differences, as imperatives.
   var steps: [String] {
     machineSteps + placementSteps + memberSteps
-      + [endpointsStep, backendsStep, addressStep].compactMap(\.self)
+      + [endpointsStep, backendsStep, addressStep, request.retiming.step].compactMap(\.self)
   }
 
   private var machineSteps: [String] {

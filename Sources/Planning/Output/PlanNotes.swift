@@ -10,6 +10,7 @@ package struct PlanNote {
   /// The type of remark, with its label.
   enum Kind: String, CaseIterable {
     case change = "Changes"
+    case tradeOff = "Trade-off"
     case assumed = "Assumed"
     case notCovered = "Not covered"
     case skipped = "Skipped"
@@ -36,14 +37,23 @@ package struct PlanNote {
 
 extension Plan {
   /// Sentences on what the plan does not model or carry over, for every output format.
-  package var notes: [String] { limits.map(\.sentence) }
+  package var notes: [String] { (timingNotes + limits).map(\.sentence) }
+
+  /// The timings that the plan sets, and their price.
+  private var timingNotes: [PlanNote] {
+    guard isFeasible else { return [] }
+    let timings = request.retiming
+    let change = timings.summary.map { "the plan meets `controllerTakeover` \($0)" }
+    return ([PlanNote(.other, change)] + timings.tradeOffs.map { PlanNote(.tradeOff, $0) })
+      .compactMap(\.self)
+  }
 
   var limits: [PlanNote] {
     guard let placement = best?.placement else { return serverListNotes }
     let notes = [
       PlanNote(.change, newMachinesNote(PlannedCluster(placement, request))),
       PlanNote(.assumed, rateNote),
-      PlanNote(.other, leaseNote), PlanNote(.other, latencyNote(placement)),
+      PlanNote(.other, latencyNote(placement)),
       PlanNote(.assumed, vipNote(placement)),
       PlanNote(.other, endpointNote), PlanNote(.other, omissionNote),
       PlanNote(.other, freshInstallNote),
@@ -161,18 +171,10 @@ extension Plan {
   }
 
   private var freshInstallNote: String? {
-    guard request.changesRunningCluster,
-      let installer = request.tools.first(where: { $0.kind == .controlPlane })
-    else { return nil }
+    guard request.changesRunningCluster, let installer = request.installer else { return nil }
     return
       "the \(installer.rawValue) files create a new cluster, and may lack your installer settings, such as the pod network. "
       + "Do not apply them to the running cluster; follow the migration steps, which `-o text` prints"
-  }
-
-  private var leaseNote: String? {
-    let flags = request.timings(of: .scheduler).dropFirst().map { "--\($0)=\($1)" }
-    return request.isRetimed
-      ? "to meet `controllerTakeover`, the plan sets \(Words.listed(flags))" : nil
   }
 
   private var rateNote: String? {

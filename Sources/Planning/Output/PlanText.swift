@@ -68,14 +68,26 @@ package struct PlanText {
     return table.lines
   }
 
-  /// The result of each requirement, if the user stated any. The headline may word them differently.
+  /// The result of each requirement that the user stated. The headline may word them differently.
   private var statedRequirements: [String] {
-    guard plan.isFeasible, request.assumed.isEmpty, let cluster = plan.cluster else { return [] }
-    return RequirementResult.all(of: Assessment(cluster)).map { "\($0.text): \($0.result)" }
+    guard plan.isFeasible, let cluster = plan.cluster else { return [] }
+
+    let assessment = Assessment(cluster)
+    return zip(assessment.requirements, RequirementResult.all(of: assessment)).compactMap {
+      outcome, result in
+      let line = "\(result.text): \(result.result)"
+      guard case .takeover = outcome.kind else { return request.assumed.isEmpty ? line : nil }
+
+      let time = result.detail.map { " (\($0))" } ?? ""
+      return line + time + (request.retiming.summary.map { ", \($0)" } ?? "")
+    }
   }
 
   private func facts(about planned: PlannedCluster) -> [Summary.Line] {
     var lines = [Summary.Line]("Required", statedRequirements)
+    if plan.isFeasible {
+      lines += .init(PlanNote.Kind.tradeOff.rawValue, request.retiming.tradeOffs)
+    }
     if let reason = plan.reason {
       lines += .init("Reason", [reason])
       lines += .init("Shown", ["the best design for the other requirements"])

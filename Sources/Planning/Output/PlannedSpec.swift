@@ -85,12 +85,25 @@ package struct PlannedSpec {
     part.stated.requirements = Requirements(
       survive: request.required, duringMaintenance: nil,
       unavailability: located(request.unavailability),
-      controllerTakeover: stated?.controllerTakeover,
+      controllerTakeover: located(request.takeoverLimit),
       certificatesValidFor: stated?.certificatesValidFor,
       dataLoss: stated?.dataLoss)
     part.stated.assumptions = request.assumptions
     if let existing = request.existing { keepSettings(of: existing, in: &part) }
+    if emitted == nil, let distribution {
+      part.stated.management = Management(distribution, evidence: .declaration)
+    }
     return part
+  }
+
+  /// k3s or RKE2, if the takeover time depends on its default timings for etcd.
+  private var distribution: ManagingTool? {
+    guard request.takeoverLimit != nil else { return nil }
+    return switch request.installer {
+    case .k3s: .k3s
+    case .rke2: .rke2
+    default: nil
+    }
   }
 
   // MARK: Machines

@@ -40,12 +40,20 @@ struct KeptSettings: Sendable {
     }?.value
   }
 
-  /// Sets flags of the controller manager and the scheduler.
-  mutating func setElectionFlags(_ new: [(String, String)]) {
-    for component in Component.allCases where component.electsLeader {
-      flags.shared[component, default: []].removeAll { new.map(\.0).contains($0.key) }
-      flags.shared[component, default: []] += new.map { (key: $0, value: $1) }
+  /// Whether the heartbeat interval or the election timeout is set on any machine.
+  var statesEtcdTimings: Bool {
+    flagNames.contains(EtcdTiming.heartbeatFlag) || flagNames.contains(EtcdTiming.electionFlag)
+  }
+
+  /// Sets flags of a component on every machine.
+  mutating func set(_ new: [(String, String)], of component: Component) {
+    func others(_ list: ComponentFlags.List) -> ComponentFlags.List {
+      list.filter { !new.map(\.0).contains($0.key) }
     }
+
+    flags.own[component] = flags.own[component]?.mapValues(others)
+    flags.shared[component] =
+      others(flags.shared[component] ?? []) + new.map { (key: $0, value: $1) }
   }
 
   /// Returns `defaults` with the values that the cluster sets for a component on all machines.

@@ -16,6 +16,14 @@ package enum PlanFlag {
     return .init(failures: failures, service: .controlPlane, span: Span(FileID(0), 0, 0))
   }
 
+  /// Parses a duration such as `10s` into nanoseconds.
+  package static func failover(_ text: String) throws -> Int64 {
+    guard let limit = RequirementsReader.duration(text), limit > 0 else {
+      throw Refusal("expected a duration with a unit, such as 10s")
+    }
+    return limit
+  }
+
   /// Parses a percentage such as `99.95%` into the maximum unavailability.
   package static func availability(_ text: String) throws -> Double {
     guard let unavailability = RequirementsReader.unavailability(ofPercentage: text) else {

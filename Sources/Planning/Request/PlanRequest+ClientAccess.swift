@@ -17,6 +17,8 @@ extension PlanRequest {
   /// Applies what follows from the other settings and from the tools that will run the cluster.
   package mutating func complete(for tools: [ArtifactTool]) {
     self.tools = tools
+    // Only a standby can take over.
+    if takeoverLimit != nil, maxNodes > 1 { minControlPlaneNodes = max(minControlPlaneNodes, 2) }
     if layout == .any, tools.contains(where: \.embedsEtcd) { layout = .stacked }
     if existing == nil, virtualAddress != nil, balancers.atLeast == 0 {
       balancers.atLeast = min(

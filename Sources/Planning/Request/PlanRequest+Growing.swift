@@ -21,6 +21,7 @@ extension PlanRequest {
     settings.add(own)
     if survive.isEmpty { survive = old.survive }
     unavailability = unavailability ?? old.unavailability
+    takeoverLimit = takeoverLimit ?? old.takeoverLimit
     assumptions = assumptions ?? old.assumptions
     kubernetesVersion = kubernetesVersion ?? old.kubernetesVersion
     usesBGP = usesBGP || old.usesBGP

@@ -86,6 +86,8 @@ package struct PlanRequest: Sendable {
   package var survive: [Requirements.Survive] = []
   /// The maximum unavailability of `api-write`, as a fraction of time from 0 to 1.
   package var unavailability: Double?
+  /// The maximum time until a standby controller manager or scheduler takes over, in nanoseconds.
+  package var takeoverLimit: Int64?
   /// Unit costs, keyed by `node` or `load-balancer`.
   package var costs: [String: PlanCost] = [:]
   package var assumptions: Assumptions?
@@ -117,8 +119,11 @@ package struct PlanRequest: Sendable {
   var maxNewMachines: Int?
   /// Whether load balancer machines were given the failure rate of the nodes.
   var assumesBalancerFailureRate = false
-  /// Whether the leader election timings were changed to meet a requirement.
-  var isRetimed = false
+  /// The timings that were changed to meet `takeoverLimit`.
+  var retiming = PlanTimings()
+
+  /// The tool among `tools` that installs the control plane, if any.
+  var installer: ArtifactTool? { tools.first { $0.kind == .controlPlane } }
 
   /// Whether the search favors the listed machines. For an existing cluster, `minimizesChanges` does that.
   var prefersListedMachines: Bool {
@@ -198,6 +203,7 @@ package struct PlanRequest: Sendable {
     existing = cluster
     settings = other.settings
     usesBGP = other.usesBGP
+    takeoverLimit = takeoverLimit ?? other.takeoverLimit
     kubernetesVersion = kubernetesVersion ?? other.kubernetesVersion
     // The existing machines keep their names, so that the plan and its steps agree.
     let listed = zones.flatMap(\.machines).map(\.name)
@@ -217,6 +223,7 @@ package struct PlanRequest: Sendable {
       goals.survive.isEmpty
       ? stated?.allFailuresToSurvive ?? [] : goals.survive.named(like: cluster.levels)
     unavailability = stated?.unavailability?.value
+    takeoverLimit = stated?.controllerTakeover?.value
     assumptions = cluster.stated.assumptions
     kubernetesVersion = cluster.kubernetesVersion?.value
     endpoint = cluster.endpoint?.value

@@ -49,6 +49,7 @@ package struct PlanRequestReader {
     }
     if let survive = spec["survive"] { readSurvive(survive) }
     request.unavailability = requirementsReader.availability(spec["availability"])?.value
+    request.takeoverLimit = requirementsReader.readFailoverTime(spec["controllerTakeover"])?.value
     if let costs = spec["costs"] { request.costs = readCosts(costs) }
     if let assumptions = requirementsReader.assumptions(spec["assumptions"]) {
       request.assumptions = assumptions

@@ -40,6 +40,9 @@ package enum PlanRequestSchema {
       .init("limits", limits, "Upper limits on the cluster size."),
       .init("survive", ClusterSchema.survive, "The failures that the cluster must survive."),
       .init("availability", ClusterSchema.availability, "The required availability of API writes."),
+      .init(
+        "controllerTakeover", .text(example: "10s"),
+        "The maximum time until a standby controller manager or scheduler takes over."),
       .init("costs", costs, "The cost per machine and per load balancer."),
       .init(
         "assumptions", ClusterSchema.assumptions, "The assumed failure rates.",

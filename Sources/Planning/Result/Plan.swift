@@ -21,7 +21,7 @@ package struct Plan: Sendable {
   /// A lower bound on the cost of any feasible placement, set only if `best` is not proven optimal.
   package let costLowerBound: PlanCost?
 
-  /// A goal that `best` misses because of something that the existing cluster keeps.
+  /// A goal that `best` misses because of something that the existing cluster keeps, or of its timings.
   let shortfall: PlanEvaluation.Shortfall?
   /// The warnings and errors that `check` reports for the planned cluster, apart from `shortfall`.
   package private(set) var remainingFindings: [String] = []
@@ -65,7 +65,7 @@ package struct Plan: Sendable {
     self.best = best
     isProven = search.isComplete
     considered = search.considered
-    shortfall = evaluation?.shortfall
+    shortfall = evaluation?.shortfall ?? evaluation?.takeoverShortfall
     reason =
       search.best == nil
       ? Infeasibility(request, isProven: search.isComplete, steps, progress: progress).reason
@@ -121,7 +121,9 @@ package struct Plan: Sendable {
     cluster = evaluation.assessment.cluster
     let stated = evaluation.assessment.cluster.stated
     let requirements = stated.requirements
-    let searched = (requirements?.survive ?? []).map(\.span) + [requirements?.unavailability?.span]
+    var searched = (requirements?.survive ?? []).map(\.span) + [requirements?.unavailability?.span]
+    // The reason names only the first goal that is not met.
+    if evaluation.shortfall == nil { searched.append(requirements?.controllerTakeover?.span) }
     for finding in evaluation.findings(
       in: request.existing?.stated.selectedProfile ?? stated.profile?.value ?? .standard)
     where finding.severity >= .warning || finding.category == .requirements {

@@ -20,7 +20,7 @@ struct PlanEvaluation {
   let request: PlanRequest
   let assessment: Assessment
   private let file: SourceFile
-  private let placement: Placement
+  let placement: Placement
 
   init(_ placement: Placement, _ request: PlanRequest) {
     let file = SourceFile(
@@ -48,22 +48,6 @@ struct PlanEvaluation {
       tried.append(evaluation)
     }
     return tried.first(where: \.survivesApartFromDependencies) ?? tried.last ?? first
-  }
-
-  /// The evaluation with the leader election timings that a requirement needs. An existing cluster keeps
-  /// its own unless its config is being generated.
-  var retimed: PlanEvaluation {
-    guard request.servers != nil || !request.tools.isEmpty,
-      assessment.cluster.stated.requirements?.controllerTakeover != nil
-    else { return self }
-    for outcome in assessment.requirements where !outcome.slowComponents.isEmpty {
-      guard case .retime(_, let timings) = assessment.remedy(for: outcome) else { continue }
-      var request = request
-      request.settings.setElectionFlags(Remedy.flags(timings))
-      request.isRetimed = true
-      return PlanEvaluation(placement, request)
-    }
-    return self
   }
 
   private var survivesApartFromDependencies: Bool {

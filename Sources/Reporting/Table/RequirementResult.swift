@@ -17,7 +17,7 @@ package struct RequirementResult {
   package let text: String
   package let status: Status
   /// The failure that breaks the requirement, the missing fact, or the computed value.
-  private(set) var detail: String?
+  package private(set) var detail: String?
 
   /// The requirement as a predicate that follows "the requirement to".
   let demand: String
@@ -105,10 +105,13 @@ package struct RequirementResult {
       text = "controller and scheduler failover within \(duration)"
       demand = "fail over within \(duration)"
       let tenths = Int(((latest.values.max() ?? 0) * 10).rounded())
-      detail =
-        status == .notProven
-        ? "no standby with known leader election settings"
-        : "up to \(tenths.decimals(per: 10)) s"
+      if status != .notProven {
+        detail = "up to \(tenths.decimals(per: 10)) s"
+      } else if Component.electing.contains(where: assessment.lacksOnlyEtcdTimings) {
+        detail = "etcd's timings are unknown"
+      } else {
+        detail = "no standby with known leader election settings"
+      }
     case .certificateOrBackup(let result):
       let limit = result.limit.value
       let isDataLoss = result.key == "dataLoss"

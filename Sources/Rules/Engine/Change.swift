@@ -6,6 +6,8 @@ package import Syntax
 package enum Change: Hashable, Sendable {
   /// Sets or adds a flag. `flagSet` is an index into `Cluster.flagSets`.
   case setFlag(flagSet: Int, name: String, value: String)
+  /// Sets the leader election timings of components in a spec or a description that has none for them.
+  case addLeaseTimings(LeaseTimings, on: [Component], in: MachineDocument)
   /// Removes every mention of a flag from a flag set.
   case removeFlag(flagSet: Int, name: String)
   /// Changes the backends or health check of the load balancer at an index of `Cluster.balancers`.

@@ -26,10 +26,12 @@ final class ElectingComponent {
     }
   }
 
-  /// The required takeover time in nanoseconds, if there is one.
-  var takeoverLimit: Int64? {
-    invocation.component.electsLeader
-      ? view.cluster.stated.requirements?.controllerTakeover?.value : nil
+  /// Returns the timings that meet the required takeover time if a fix proposes these.
+  func leaseChoice(proposing timings: LeaseTimings) -> LeaseChoice {
+    guard invocation.component.electsLeader,
+      let limit = view.cluster.stated.requirements?.controllerTakeover
+    else { return .keep }
+    return view.assessment.leaseChoice(within: limit.value, proposing: timings)
   }
 
   /// The subject that the leader election rules share, so that one can supersede another.
@@ -116,20 +118,20 @@ final class ElectingComponent {
     else { return nil }
 
     let renewDeadline = LeaseRepair.renewDeadline(lease: lease)
-    let outlastsElections = view.etcdProcesses.allSatisfy { process in
-      let recommendedTimeout = process.timing.heartbeat.value?.saturatingMultiply(
-        EtcdTiming.recommendedHeartbeatRatio)
-      let timeout = max(process.timing.election.value ?? 0, recommendedTimeout ?? 0)
-      // Followers wait up to twice the timeout (in milliseconds) to start an election.
-      let longestElection = timeout.saturatingMultiply(2 * 1_000_000)
-      return longestElection < renewDeadline
+    let recommendedTimeouts = view.etcdProcesses.compactMap {
+      $0.timing.heartbeat.value?.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio)
     }
+    let timeouts =
+      recommendedTimeouts + view.etcdProcesses.compactMap(\.timing.election.value)
+      + [view.cluster.longestElectionTimeout ?? 0]
+    // Followers wait up to twice the timeout (in milliseconds) to start an election.
+    let outlastsElections = timeouts.allSatisfy { $0.saturatingMultiply(2_000_000) < renewDeadline }
     guard renewDeadline >= 5 * LeaseTimings.second, outlastsElections else { return nil }
     return [.renewDeadline: renewDeadline, .retryPeriod: LeaseTimings.second]
   }
 
   /// Returns the first of these that meets the required takeover time: the wanted values with a round
-  /// lease, those values as they are, or shorter values for all durations.
+  /// lease, those values as they are, the defaults, or the longest timings that do.
   private func preferredValues(for wanted: [LeaderElection.Timing: Int64])
     -> [LeaderElection.Timing: Int64]
   {
@@ -137,15 +139,25 @@ final class ElectingComponent {
     if let lease = wanted[.lease], lease != election.lease.value {
       rounded[.lease] = LeaseRepair.rounded(lease: lease) ?? lease
     }
-    guard let limit = takeoverLimit, let current = election.timings else { return rounded }
-    let fitting = [rounded, wanted].first { values in
-      LeaseTimings(
-        lease: values[.lease] ?? current.lease,
-        renewDeadline: values[.renewDeadline] ?? current.renewDeadline,
-        retryPeriod: values[.retryPeriod] ?? current.retryPeriod
-      ).takeOver(within: limit)
+    guard let current = election.timings else { return rounded }
+
+    func choice(_ values: [LeaderElection.Timing: Int64]) -> LeaseChoice {
+      leaseChoice(
+        proposing: LeaseTimings(
+          lease: values[.lease] ?? current.lease,
+          renewDeadline: values[.renewDeadline] ?? current.renewDeadline,
+          retryPeriod: values[.retryPeriod] ?? current.retryPeriod))
     }
-    return fitting ?? Assessment.timings(within: limit)?.byTiming ?? wanted
+
+    // The defaults need no new retry period, for which an installer may have no variable.
+    let defaults = Dictionary(
+      uniqueKeysWithValues: LeaderElection.Timing.allCases.map { ($0, $0.standard) })
+    if let fitting = [rounded, wanted, defaults].first(where: { choice($0) == .keep }) {
+      return fitting
+    }
+
+    guard case .set(let timings, _) = choice(wanted) else { return wanted }
+    return timings.byTiming
   }
 
   /// Returns a duration in the unit that the file uses for this timing, or else for another one.
@@ -215,6 +227,23 @@ final class ElectingComponent {
     invocation.setting(
       flag(timing), to: text(of: nanoseconds, for: timing),
       beside: LeaderElection.Timing.allCases.map(flag))
+  }
+
+  /// Returns changes that set all three durations in the flags that the component has, or `nil` if it
+  /// has no place for them. A spec or a description may get them in any list of arguments.
+  func changes(setting timings: LeaseTimings) -> [Change]? {
+    let argumentList = invocation.layers.first { layer in
+      let set = view.cluster.flagSets[layer]
+      return set.format == .haplan && set.machines == .all
+        && [.argumentList, .commandLine].contains(set.style)
+    }
+    let changes = LeaderElection.Timing.allCases.compactMap { timing in
+      change(timing, to: timings[timing])
+        ?? argumentList.map {
+          .setFlag(flagSet: $0, name: flag(timing), value: GoDuration.format(timings[timing]))
+        }
+    }
+    return changes.isEmpty ? nil : changes
   }
 
   /// Returns changes that set a duration, including in a kubeadm config that has the same value as

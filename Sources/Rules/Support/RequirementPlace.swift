@@ -15,7 +15,8 @@ extension ClusterView {
     // Rules on the same requirement can supersede each other.
     violation.subject = "requirement \(span.file.rawValue):\(span.start)"
     if file(span.file) == nil {
-      violation.notes = ["required by --survive"]
+      let isTakeover = span == cluster.stated.requirements?.controllerTakeover?.span
+      violation.notes = ["required by \(isTakeover ? "--failover" : "--survive")"]
     } else if !isOwn {
       violation.related = [.init("required here", at: span)]
     }

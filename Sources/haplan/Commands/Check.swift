@@ -49,6 +49,8 @@ struct Check: ClusterCommand {
     transform: PlanFlag.survive)
   var survive: [Requirements.Survive] = []
 
+  @OptionGroup var failover: FailoverOption
+
   @Option(
     help: "Run only these rules or categories (comma-separated).",
     completion: .list(RuleSelector.names.sorted()))
@@ -151,6 +153,7 @@ struct Check: ClusterCommand {
     request.input.options.baselinePath = baseline
     request.failOn = failOn
     request.input.options.survive = survive
+    request.input.options.takeoverLimit = failover.limit
     request.input.options.kubernetesVersion = kubernetesVersion
     request.reports = try report.map(Self.extraReport)
     if addIgnore {

@@ -43,6 +43,8 @@ struct Improve: ClusterCommand {
     transform: PlanFlag.survive)
   var survive: [Requirements.Survive] = []
 
+  @OptionGroup var failover: FailoverOption
+
   @Option(name: .output, help: "Output format; yaml prints the improved cluster spec.")
   var output = ImproveFormat.text
 
@@ -70,6 +72,7 @@ struct Improve: ClusterCommand {
 
   func run() throws {
     var request = input.request(live)
+    request.options.takeoverLimit = failover.limit
     request.options = request.options.withConfiguredBaseline
     let list = Reading.gather(request.options)
     let reading = Reading.read(list, options: request.options)

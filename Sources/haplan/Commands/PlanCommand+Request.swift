@@ -50,6 +50,7 @@ extension PlanCommand {
   private func applyOverrides(to request: inout PlanRequest) {
     // `--availability 99.95%` is parsed into the fraction of downtime, 0.0005.
     request.unavailability = availability ?? request.unavailability
+    request.takeoverLimit = failover.limit ?? request.takeoverLimit
     request.layout = topology ?? request.layout
     request.endpoints = etcdEndpoints ?? request.endpoints
     if let loadBalancers { request.placeBalancers(loadBalancers) }

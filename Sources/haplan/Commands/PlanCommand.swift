@@ -82,6 +82,8 @@ struct PlanCommand: ClusterCommand {
     transform: PlanFlag.survive)
   var survive: [Requirements.Survive] = []
 
+  @OptionGroup var failover: FailoverOption
+
   @Option(
     help: "Required availability of API writes, such as 99.95%.", transform: PlanFlag.availability)
   var availability: Double?
@@ -260,7 +262,8 @@ struct PlanCommand: ClusterCommand {
   /// Prints examples and throws exit status 2 if the command line has no request at all.
   private func requireSomethingToPlan() throws(ExitStatus) {
     let hasInput = file != nil || from != nil
-    let hasRequestFlags = zones != nil || witness != nil || !survive.isEmpty
+    let hasRequestFlags =
+      zones != nil || witness != nil || !survive.isEmpty || failover.limit != nil
     if hasInput || hasRequestFlags { return }
 
     Output.notice("plan needs a server list, a cluster or --zones. For example:")

@@ -15,14 +15,21 @@ package struct NewTimingEdits {
 
   /// Returns `nil` unless the flag is a duration, and its list or mapping has another.
   package func add(_ name: String, _ value: String) -> [TextEdit]? {
-    guard let timing = LeaderElection.Timing(rawValue: name),
-      let model = set.flags.first(where: { LeaderElection.Timing(rawValue: $0.name) != nil })
-    else { return nil }
+    guard let timing = LeaderElection.Timing(rawValue: name) else { return nil }
+
+    // A short key such as `lease` does not show how to spell the others.
+    let models = set.flags.filter { LeaderElection.Timing(rawValue: $0.name) != nil }
+    return models.firstResult { add(timing, value, like: $0) }
+  }
+
+  private func add(_ timing: LeaderElection.Timing, _ value: String, like model: Flag)
+    -> [TextEdit]?
+  {
     if set.style == .argumentList {
       let own = FlagSet(
         component: set.component, flags: [model], style: set.style, anchor: set.anchor,
         format: set.format)
-      return ListEdits(set: own, text: text).add(name, value)
+      return ListEdits(set: own, text: text).add(timing.flag, value)
     }
     guard case .mapping = set.style,
       let modelTiming = LeaderElection.Timing(rawValue: model.name),

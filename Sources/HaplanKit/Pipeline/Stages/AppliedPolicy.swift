@@ -26,14 +26,14 @@ struct AppliedPolicy {
       self.models = given.replacing(with: given.all.map { $0.assuming(options.failureRates) })
     }
     let hasPolicy = configurations.values.contains { $0.hasClusterPolicy }
-    guard hasPolicy || !options.survive.isEmpty || options.profile != nil else { return }
+    guard hasPolicy || options.hasRequirements || options.profile != nil else { return }
 
     // A config that declares clusters is among the files already.
     for id in models.all.compactMap(\.stated.declaration?.name.span.file) {
       if let path = files[id]?.path { configurationIDs[path] = id }
     }
 
-    let flags = Self.requirements(ofFlags: options.survive)
+    let flags = Self.requirements(ofFlags: options)
     var result = models.all
     for (index, model) in models.all.enumerated() {
       let isFragment = index >= models.clusters.count
@@ -73,13 +73,22 @@ struct AppliedPolicy {
   }
 
   /// Locates each flag in a file that does not exist, which is how rules recognize it as a flag.
-  private static func requirements(ofFlags flags: [Requirements.Survive]) -> [Requirements] {
-    flags.enumerated().map { index, flag in
-      let span = Span(FileID(.max), index, index)
-      return Requirements(
-        survive: [.init(failures: flag.failures, service: flag.service, span: span)],
+  private static func requirements(ofFlags options: Options) -> [Requirements] {
+    func span(ofFlagAt index: Int) -> Span { Span(FileID(.max), index, index) }
+
+    let failures = options.survive.enumerated().map { index, flag in
+      Requirements(
+        survive: [
+          .init(failures: flag.failures, service: flag.service, span: span(ofFlagAt: index))
+        ],
         duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
     }
+    guard let limit = options.takeoverLimit else { return failures }
+
+    let takeover = Requirements(
+      survive: [], duringMaintenance: nil, unavailability: nil,
+      controllerTakeover: Located(limit, span(ofFlagAt: failures.count)))
+    return failures + [takeover]
   }
 
   /// Reports overrides that match no cluster, because a mistyped path would disable a policy

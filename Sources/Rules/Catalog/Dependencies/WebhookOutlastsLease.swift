@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 
 struct WebhookOutlastsLease: Rule {
   static let about = RuleMetadata(
@@ -45,9 +46,7 @@ struct WebhookOutlastsLease: Rule {
   private func violation(of block: Webhook.Block, timeout: Int64, in view: ClusterView)
     -> Violation?
   {
-    let open = view.cluster.stated.webhooks.filter { !$0.failsClosed && $0.blocks.contains(block) }
-    let validating = open.filter { !$0.isMutating }.max { $0.timeoutSeconds < $1.timeoutSeconds }
-    let chain = open.filter(\.isMutating) + (validating.map { [$0] } ?? [])
+    let chain = view.cluster.failOpenWebhooks(delaying: block)
     let delay = chain.map(\.timeoutSeconds).reduce(0, +)
     guard let slowest = chain.max(by: { $0.timeoutSeconds < $1.timeoutSeconds }),
       Int64(delay) * LeaseTimings.second >= timeout

@@ -77,7 +77,8 @@ struct EtcdElectionVsLeaderLease: Rule {
         + "and force a restart", of: title, at: span)
     violation.grade = isCertain ? nil : Self.narrowMarginGrade
     violation.notes = [
-      "etcd's election timeout is \(longest), and followers wait up to twice that to start an election"
+      "etcd's election timeout is \(longest)\(elections.span == nil ? " by default" : ""), and "
+        + "followers wait up to twice that to start an election"
     ]
     if let place = elections.span, place != span {
       violation.related = [.init("election timeout \(longest)", at: place)]
@@ -98,10 +99,10 @@ struct EtcdElectionVsLeaderLease: Rule {
     let second = LeaseTimings.second
     let long = LeaseTimings(lease: 60 * second, renewDeadline: 40 * second, retryPeriod: 5 * second)
     guard elections.longest.saturatingMultiply(2) < long.renewDeadline,
-      elector.takeoverLimit.map(long.takeOver) != false
+      elector.leaseChoice(proposing: long) == .keep
     else { return nil }
     let changes = LeaderElection.Timing.allCases.compactMap { timing in
-      long.byTiming[timing].flatMap { elector.change(timing, to: $0) }
+      elector.change(timing, to: long[timing])
     }
     guard changes.count == 3 else { return nil }
     return Fix(
@@ -119,19 +120,29 @@ private struct ElectionTimeouts {
   /// The location of the longest timeout, if the user wrote it.
   let span: Span?
   private let processes: [EtcdProcess]
+  private let mayBeLowered: Bool
 
   init?(_ processes: [EtcdProcess], in view: ClusterView) {
+    let standard = view.cluster.defaultEtcdTiming.election * 1_000_000
     func nanoseconds(_ process: EtcdProcess) -> Int64? {
+      if case .defaulted = process.timing.election { return standard }
+
       // etcd-election-timeout-range reports values that etcd rejects.
       guard let election = process.timing.election.value,
         (1...EtcdTiming.maximumElectionTimeout).contains(election)
       else { return nil }
       return election * 1_000_000
     }
-    let known = processes.compactMap(nanoseconds)
+
+    // A spec may have members, but none of their flags.
+    let hasOnlyDefaults = processes.isEmpty && !view.cluster.etcd.members.isEmpty
+    let known = hasOnlyDefaults ? [standard] : processes.compactMap(nanoseconds)
     guard let longest = known.max(), let shortest = known.min() else { return nil }
     self.longest = longest
-    self.shortest = known.count == processes.count ? shortest : 0
+    self.shortest = known.count >= processes.count ? shortest : 0
+    // The command that meets a limit on the takeover time applies every unsafe fix, and must not
+    // lower a timeout that may be there for a slow disk.
+    mayBeLowered = view.cluster.stated.requirements?.controllerTakeover == nil
     span =
       processes.first {
         nanoseconds($0) == longest && view.isWritten(EtcdTiming.electionFlag, in: $0.invocation)
@@ -141,6 +152,8 @@ private struct ElectionTimeouts {
 
   /// Returns a fix that lowers the election timeouts to ten heartbeats, if that is short enough.
   func fix(renewDeadline: Int64) -> Fix? {
+    guard mayBeLowered else { return nil }
+
     var changes: [Change] = []
     var values: Set<Int64> = []
     for process in processes {

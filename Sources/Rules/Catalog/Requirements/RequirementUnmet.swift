@@ -12,7 +12,9 @@ struct RequirementUnmet: Rule {
       are templates, or may show only some of the nodes.
       """,
     remedy: "Change the topology to meet the requirement, or relax the requirement.",
-    sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
+    sources: [
+      "the requirements in the cluster spec, in .haplan.yaml, or from --survive or --failover"
+    ],
     supersedes: ["requirement-level-unknown", "requirement-unproven"],
     fixRisk: "a shorter lease is lost sooner if the API is slow",
     examples: [
@@ -110,32 +112,14 @@ struct RequirementUnmet: Rule {
   private func explainSettings(
     _ outcome: RequirementOutcome, in violation: inout Violation, _ view: ClusterView
   ) {
-    let slow = outcome.slowComponents
-    let electors = view.electingComponents.filter { slow.contains($0.invocation.component) }
-    let leases = electors.compactMap { $0.place([.lease, .retryPeriod]) }.uniqued
-    violation.related += leases.map { .init("this sets the takeover time", at: $0) }
-    violation.causes = leases
-    if case .certificateOrBackup(let result) = outcome.kind {
+    if case .takeover(let limit, _) = outcome.kind {
+      let advice = TakeoverAdvice(
+        limit: Located(limit, outcome.span), slow: outcome.slowComponents, view: view)
+      advice.add(to: &violation)
+    } else if case .certificateOrBackup(let result) = outcome.kind {
       let remedy = view.offersAdvice ? view.assessment.remedy(for: outcome) : nil
       violation.help = remedy?.text ?? result.help
-      return
     }
-    guard case .takeover(let limit, _) = outcome.kind,
-      let timings = Assessment.timings(within: limit)
-    else {
-      violation.help = "raise `controllerTakeover`; no safe leader election timings are this short"
-      return
-    }
-
-    let title = Remedy.retime(slow, timings).text
-    let changes = electors.flatMap { elector in
-      LeaderElection.Timing.allCases.map { timing in
-        timings.byTiming[timing].flatMap { elector.change(timing, to: $0) }
-      }
-    }
-    violation.help = title
-    guard !changes.isEmpty, !changes.contains(nil) else { return }
-    violation.setFix(title, safety: .unsafe, changes.compactMap(\.self).uniqued)
   }
 
   private func explainFailures(

@@ -120,18 +120,25 @@ struct RequirementUnproven: Rule {
     -> Violation?
   {
     guard let component = Component.electing.first(where: { known[$0] == nil }) else { return nil }
+    let program = component.program
     let isAlone =
       view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1
+    let (reason, help) =
+      if isAlone {
+        ("\(program) has no standby", "run \(program) on at least 2 nodes")
+      } else if view.assessment.lacksOnlyEtcdTimings(forTakeoverOf: component) {
+        ("etcd's timings are unknown", TakeoverAdvice.unresolvedEtcdHelp)
+      } else {
+        (
+          "the leader election timings of \(program) are unknown",
+          "add the manifest or flags of \(program), with leader election enabled"
+        )
+      }
+
     var violation = view.violation(
-      "takeover requirement of \(GoDuration.format(limit.value)) cannot be proven: "
-        + (isAlone
-          ? "\(component.program) has no standby"
-          : "the leader election timings of \(component.program) are unknown"),
+      "takeover requirement of \(GoDuration.format(limit.value)) cannot be proven: \(reason)",
       ofRequirementAt: limit.span)
-    violation.help =
-      isAlone
-      ? "run \(component.program) on at least 2 nodes"
-      : "add the manifest or flags of \(component.program), with leader election enabled"
+    violation.help = help
     if view.assessment.status(of: .controlPlane) == .down { violation.grade = Self.repeatedGrade }
     return violation
   }

@@ -1,0 +1,54 @@
+import CommandTestSupport
+import Foundation
+import Testing
+
+@Suite struct FailoverOptionTests {
+  private static let spec = "name: a\ncontrolPlane: {count: 3}\netcd: stacked\n"
+
+  @Test(arguments: ["plan", "check", "improve"], ["10", "fast", "0s"])
+  func `a malformed duration is a usage error`(command: String, value: String) throws {
+    let result = try Haplan.run([command, "--failover", value, "-"], text: Self.spec)
+    #expect(result.status == 2 && result.stderr.contains("such as 10s"))
+  }
+
+  @Test(arguments: [("24s", 0), ("23s", 1)])
+  func `check enforces the limit`(limit: String, status: Int32) throws {
+    let result = try Haplan.run(["check", "--failover", limit, "-"], text: Self.spec)
+    #expect(result.status == status)
+    #expect(result.stdout.contains("required by --failover") == (status == 1))
+  }
+
+  @Test(arguments: [
+    "apiVersion: haplan.dev/v1alpha1\nkind: PlanRequest\nspec: {zones: [a, b, c], controllerTakeover: 10s}\n",
+    "controllerTakeover: 10s\nservers: [{name: a, ip: 10.0.0.1}, {name: b, ip: 10.0.0.2}, {name: c, ip: 10.0.0.3}]\n",
+    spec + "requirements: {controllerTakeover: 10s}\n",
+  ])
+  func `a planned spec states the limit of its input, and meets it`(input: String) throws {
+    let plan = try Haplan.run(["plan", "-"], text: input)
+    #expect(plan.status == 0 && plan.stdout.contains("controllerTakeover: \"10s\""))
+    #expect(plan.stderr.contains("restart if they cannot reach the API for 4 s"))
+    #expect(try Haplan.run(["check", "--fail-on", "warning", "-"], text: plan.stdout).status == 0)
+  }
+
+  @Test func `an impossible limit exits 1, and names the shortest one`() throws {
+    let refused = try Haplan.run(["plan", "--failover", "7s", "-o", "json"])
+    #expect(refused.status == 1)
+    #expect(refused.stdout.contains("limit is 8s") && refused.stdout.contains("--election-timeout"))
+    #expect(try Haplan.run(["plan", "--failover", "8s"]).status == 0)
+  }
+
+  @Test(arguments: [("", true), (" $ETCD_OPTS", false)])
+  func `options that were not read leave the limit unproven`(options: String, isProven: Bool) throws
+  {
+    let directory = try TemporaryDirectory()
+    let unit = "[Service]\nExecStart=/usr/bin/etcd --data-dir=/var/lib/etcd\(options)\n"
+    let spec =
+      "name: a\ncontrolPlane: {nodes: [a, b, c]}\netcd: stacked\nsources: [{path: etcd.service, node: a}]\n"
+    try unit.write(to: directory.file("etcd.service"), atomically: true, encoding: .utf8)
+    try spec.write(to: directory.file("cluster.yaml"), atomically: true, encoding: .utf8)
+
+    let path = directory.file("cluster.yaml").path
+    let result = try Haplan.run(["check", "--failover", "30s", "-o", "concise", path])
+    #expect(result.stdout.contains("requirement-unproven") == !isProven, "\(result.stdout)")
+  }
+}
