@@ -23,11 +23,12 @@ import replacing
 import routing
 import sandbox
 import tables
+import takeover
 import webhooks
 import workers
 import writing
 from commands import SetupError, WrongAnswer, report
-from layouts import EXTERNAL, STACKED, UNITS
+from layouts import EXTERNAL, QUICK_FAILOVER, STACKED, UNITS
 
 SCENARIOS: dict[str, Callable[[], bool]] = {
     "plan-on-nodes": building.scenario(STACKED),
@@ -62,6 +63,9 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "failover-vip-holder": failover.vip_holder,
     "failover-external-member": writing.external_member,
     "failover-nginx": writing.member_behind_nginx,
+    "takeover-default": takeover.scenario(STACKED),
+    "takeover-planned": takeover.scenario(QUICK_FAILOVER, keeps_healthy_leaders=True),
+    "takeover-slow-etcd": takeover.scenario(STACKED, takeover.slow_etcd),
     "table-node": tables.scenario(tables.scheduler_leader),
     "table-load-balancer": tables.scenario(lambda cluster: cluster["m4"]),
     "recipes": recipes.run_all,
