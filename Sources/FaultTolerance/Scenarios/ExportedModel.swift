@@ -79,13 +79,20 @@ package struct ExportedModel {
 extension Assessment {
   /// Returns every element that is down after these fail, by its own failure or by another.
   package func elementsDown(afterFailing elements: [Element]) -> [Element] {
+    elementsDown(afterEach: [elements])[0]
+  }
+
+  /// Returns the elements that are down after each failure, from one model.
+  func elementsDown(afterEach failures: [[Element]]) -> [[Element]] {
     // The conditions add formulas, so they need a model of their own.
-    let (model, failed) = (SystemModel(cluster), Set(elements.compactMap(event)))
+    let model = SystemModel(cluster)
     let conditions = (classes.flatMap(self.elements) + workers).uniqued.compactMap { element in
       event(of: element).map { (element: element, down: model.isDown($0)) }
     }
-    let states = model.formulas.states(failed: failed)
-    return conditions.filter { states.holds($0.down) }.map(\.element)
+    return failures.map { elements in
+      let states = model.formulas.states(failed: Set(elements.compactMap(event)))
+      return conditions.filter { states.holds($0.down) }.map(\.element)
+    }
   }
 }
 

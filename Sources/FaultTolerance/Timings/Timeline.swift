@@ -45,13 +45,24 @@ package struct TimelineEvent: Sendable {
 extension Assessment {
   /// Returns the events that follow a failure, earliest first; none unless the control plane stays up.
   package func timeline(afterFailing elements: [Element]) -> [TimelineEvent] {
-    guard afterFailing(elements)[.controlPlane] == .works else { return [] }
-    let before = Set(elementsDown(afterFailing: Array(now?.gone ?? [])))
-    let down = Set(elementsDown(afterFailing: elements))
-    return timelineEvents.filter { event in
-      event.triggers.contains {
-        down.contains($0.element) && !before.contains($0.element)
-          && down.isDisjoint(with: $0.unless)
+    timelines(afterEach: [elements])[0]
+  }
+
+  /// Returns the `timeline` of each failure, at little more than the cost of one.
+  package func timelines(afterEach failures: [[Element]]) -> [[TimelineEvent]] {
+    let isSurvived = failures.map { afterFailing($0)[.controlPlane] == .works }
+    guard isSurvived.contains(true) else { return failures.map { _ in [] } }
+
+    let events = timelineEvents
+    let states = elementsDown(afterEach: [Array(now?.gone ?? [])] + failures).map(Set.init)
+    let before = states[0]
+    return zip(isSurvived, states.dropFirst()).map { isSurvived, down in
+      guard isSurvived else { return [] }
+      return events.filter { event in
+        event.triggers.contains {
+          down.contains($0.element) && !before.contains($0.element)
+            && down.isDisjoint(with: $0.unless)
+        }
       }
     }
   }
