@@ -74,11 +74,15 @@ extension [Requirements.Failures] {
   }
 
   /// Returns the failures under the names that a cluster with these failure-domain types has for them.
+  /// `2 failures` are those of machines, unless the cluster has a type of that name.
   public func named(like levels: [String]) -> Self {
     map { failure in
       if failure.sparesEtcdHosts { return failure }
+
+      let namesNoType = DomainType.canonicalName(of: failure.className) == "failure"
+      let fallback = namesNoType ? FailureClass.machine.name : failure.className
       let name = DomainType.meant(by: failure.className, among: levels + FailureClass.names)
-      return .init(className: name ?? failure.className, count: failure.count)
+      return .init(className: name ?? fallback, count: failure.count)
     }
   }
 }

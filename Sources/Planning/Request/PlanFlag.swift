@@ -5,8 +5,10 @@ internal import Syntax
 
 /// Parses the option values of `plan`.
 package enum PlanFlag {
-  /// Parses simultaneous failures such as `1 zone + 1 node` or `zone=1,node=1`.
+  /// Parses simultaneous failures such as `1 zone + 1 node` or `zone=1,node=1`. A bare number counts
+  /// machines.
   package static func survive(_ text: String) throws -> Requirements.Survive {
+    let text = Int(text) == nil ? text : "\(text) \(FailureClass.machine.name)"
     let spoken = text.split(separator: ",").map { term in
       nameAndValue(String(term)).map { "\($0.value) \($0.name)" } ?? String(term)
     }

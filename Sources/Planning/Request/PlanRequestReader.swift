@@ -125,7 +125,7 @@ package struct PlanRequestReader {
 
   /// Reads `survive`, which may name component types and one failure-domain type.
   private mutating func readSurvive(_ node: DataNode) {
-    request.survive = requirementsReader.survive(node)
+    request.survive = requirementsReader.survive(node).named(like: [])
     request.inferDomainType()
     for entry in request.survive {
       problems += entry.failures.compactMap { request.objection(to: $0.className) }

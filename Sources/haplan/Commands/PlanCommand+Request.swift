@@ -21,7 +21,8 @@ extension PlanCommand {
     if fewestChanges { request.minimizeChanges() }
 
     // Reject an unknown type in --survive or --assume, such as `zoen`.
-    let typeNames = survive.flatMap(\.failures).map(\.className) + assume.map(\.name)
+    let asked = survive.named(like: request.existing?.levels ?? [])
+    let typeNames = asked.flatMap(\.failures).map(\.className) + assume.map(\.name)
     if let objection = typeNames.compactMap(request.objection).first { throw Refusal(objection) }
     return request
   }
@@ -126,7 +127,7 @@ extension PlanCommand {
   }
 
   /// Returns the default zone names `a`, `b`, `c` and so on.
-  private static func defaultZoneNames(_ count: Int) -> [String] {
+  static func defaultZoneNames(_ count: Int) -> [String] {
     "abcdefghijklmnopqrstuvwxyz".prefix(count).map(String.init)
   }
 
