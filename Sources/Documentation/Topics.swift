@@ -56,12 +56,11 @@ package struct Topics: Sendable {
       while another machine is in maintenance. Five members in three zones still
       survive the loss of only 1 zone.
 
-      To compare designs, write a spec for each and put them side by side:
+      To put these designs side by side, run:
 
-        haplan plan --survive '1 node' --topology stacked -o yaml >stacked.yaml
-        haplan plan --survive '1 node' --topology external -o yaml >external.yaml
-        haplan plan --survive '2 nodes' --topology stacked -o yaml >five.yaml
-        haplan table --compare stacked.yaml external.yaml five.yaml
+        haplan table --topology stacked,external --members 3,5
+
+      Add `--zones a,b,c` to include zone failures.
       """)
 
   private static let quorum = Topics(
@@ -275,6 +274,8 @@ package struct Topics: Sendable {
 
         any zone and one node   `and` for +; any, a, an, one, two or three as COUNT
         zone=1,node=1           on the command line
+        2                       2 machines, on the command line
+        2 failures              2 machines, unless `failure` is a key under `domains`
         2 etcd members          a TYPE with spaces
         control-plane node      node, without the hosts of external etcd
         control-plane, master   node

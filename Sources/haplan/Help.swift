@@ -14,7 +14,7 @@ enum Help {
       "output fail-on survive failover fix unsafe-fixes diff select ignore add-ignore reason",
     "improve": "output survive failover diff write control-planes",
     "diff": "output rev strict",
-    "table": "output compare summary survive assume check update",
+    "table": "output topology members zones compare summary survive assume check update",
     "report": "compare survive assume output-file",
     "what-if": "output fail maintain partition all-pairs",
     "plan":
@@ -60,8 +60,8 @@ enum Help {
     return ([introduction] + page.sharedOptions).joined(separator: "\n") + "\n"
   }
 
-  private static func helpPage(of command: any ParsableCommand.Type, named name: String) -> HelpPage
-  {
+  /// Returns the page of a command, with all of its own options.
+  static func helpPage(of command: any ParsableCommand.Type, named name: String) -> HelpPage {
     var page = HelpPage(
       dump: Array(command._dumpHelp().utf8), name: name,
       on: Terminal(width: Output.width(of: .results)))

@@ -16,10 +16,11 @@ struct ReviewOptions: ParsableArguments {
     let reading: Reading
     let table: TableReport
 
-    init(_ request: InputRequest, path: String = "") throws {
+    /// Reads `list`, or else the paths of the request.
+    init(_ request: InputRequest, path: String = "", list generated: InputList? = nil) throws {
       self.path = path
       options = request.options
-      list = Reading.gather(options)
+      list = generated ?? Reading.gather(options)
       reading = Reading.read(list, options: options)
       try request.requireInputs(reading)
       table = TableReporter.report(of: reading, advises: false)
@@ -75,6 +76,25 @@ struct ReviewOptions: ParsableArguments {
     guard designs.flatMap(\.table.clusters).count > 1 else {
       throw Refusal("--compare needs at least two designs, such as: stacked.yaml external.yaml")
     }
+    return designs
+  }
+
+  /// Reads the spec of each generated design.
+  func designs(_ generated: GeneratedDesigns, for request: InputRequest) throws -> [Design] {
+    var request = request
+    request.options.comparesDesigns = true
+    // The specs state their nodes, and there is no file for --verbose to list.
+    request.options.controlPlanes = nil
+    request.isVerbose = false
+
+    let designs = try generated.specs.map { name, text -> Design in
+      let list = InputGatherer.gather(
+        text: text, named: name, configuration: request.options.configuration)
+      let design = try Design(request, path: name, list: list)
+      try Output.exitOnProblems(of: design.reading)
+      return design
+    }
+    try validate(for: designs.flatMap(\.reading.describedClusters))
     return designs
   }
 }

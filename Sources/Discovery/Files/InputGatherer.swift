@@ -55,6 +55,16 @@ package struct InputGatherer {
     return gatherer.finish()
   }
 
+  /// Returns a text that haplan generated as the only input, as if it were a file in the current
+  /// directory.
+  package static func gather(text: String, named name: String, configuration: ConfigurationChoice)
+    -> InputList
+  {
+    var gatherer = InputGatherer(configuration, LiveOptions(), in: DiskTree())
+    gatherer.addFile(name, .named, InputText(bytes: Array(text.utf8)))
+    return gatherer.finish()
+  }
+
   /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.
   private mutating func addDeclaredPaths(below root: String) {
     guard let configuration = finder.configuration(inDirectory: root),

@@ -23,12 +23,12 @@ package enum TableReporter {
   }
 
   /// Compares designs, and evaluates the requirements of each for all of them. The designs must have been
-  /// read with `Options.comparesDesigns`.
-  package static func comparison(of reports: [(path: String, table: TableReport)])
-    -> DesignComparison
-  {
+  /// read with `Options.comparesDesigns`. `premises` has the assumptions behind `GeneratedDesigns`.
+  package static func comparison(
+    of reports: [(path: String, table: TableReport)], premises: [String]? = nil
+  ) -> DesignComparison {
     let designs = reports.flatMap(\.table.clusters)
-    return DesignComparison(reports) { design in
+    return DesignComparison(reports, premises: premises) { design in
       var evaluated = Set(RequirementResult.all(of: design).map(\.id))
       return designs.compactMap { other in
         let stated = RequirementResult.all(of: other).map(\.id)

@@ -2,10 +2,18 @@ internal import Syntax
 
 /// States the trade-off between the designs, using only the rows of the table.
 extension DesignComparison {
-  /// The sentences that open a comparison. Each design is compared with the smallest one that works.
-  var conclusion: String {
+  /// The sentences that open a comparison.
+  var conclusion: String { hasShortConclusion ? shortConclusion : fullConclusion }
+
+  /// The designs whose tolerance for machine failures is known.
+  var knownColumns: [Int] {
+    names.indices.filter { figures("tolerance/machine")[$0]?.count != nil }
+  }
+
+  /// Compares one design with the other, if that is smaller and works.
+  private var fullConclusion: String {
     let tolerance = figures("tolerance/machine")
-    let known = names.indices.filter { tolerance[$0]?.count != nil }
+    let known = knownColumns
     var sentences = names.indices.filter { !known.contains($0) }.map { column in
       tolerance[column]?.meaning == .down
         ? "\(names[column]) is down with its current config; run `haplan check` for the cause."
@@ -16,8 +24,7 @@ extension DesignComparison {
       return sentences.joined(separator: " ")
     }
     for column in known where column != base {
-      let lead = names.count > 2 ? "Compared with \(names[base]), " : ""
-      sentences.append("\(lead)\(names[column]) \(difference(of: column, from: base)).")
+      sentences.append("\(names[column]) \(difference(of: column, from: base)).")
     }
     sentences += [commonTolerance(of: known)].compactMap(\.self)
     sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses + unmetRequirements
@@ -34,14 +41,14 @@ extension DesignComparison {
     return sentences.joined(separator: " ")
   }
 
-  private func figures(_ id: String) -> [DesignFigure?] {
+  func figures(_ id: String) -> [DesignFigure?] {
     rows.first { $0.id == id }?.figures ?? names.map { _ in nil }
   }
 
   private var toleranceRows: [Row] { rows.filter { $0.group == .tolerance } }
 
   /// The tolerances for whole machines of any kind, and for failure domains.
-  private var mainRows: [Row] {
+  var mainRows: [Row] {
     let components = ["control-plane-node", "etcd-member", "load-balancer"].map {
       "tolerance/\($0)"
     }
@@ -86,7 +93,7 @@ extension DesignComparison {
   }
 
   /// Returns the sentence on the failures that all of these designs survive, or that none does.
-  private func commonTolerance(of columns: [Int]) -> String? {
+  func commonTolerance(of columns: [Int]) -> String? {
     let everyone = columns.count == 2 ? "Both" : "All"
     let subject =
       columns.count == names.count && columns.count > 1

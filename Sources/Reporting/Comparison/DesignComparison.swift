@@ -17,8 +17,6 @@ package struct DesignComparison {
 
     var values: [String?] { figures.map { $0?.text } }
     var differs: Bool { Set(values).count > 1 }
-    /// Whether this is a failover time that no design determines.
-    var isUnknownTime: Bool { figures.compactMap(\.self).allSatisfy { $0.meaning == .unknownTime } }
     var cells: [String] { values.map { $0 ?? "–" } }
   }
 
@@ -44,7 +42,7 @@ package struct DesignComparison {
   /// The rows for people by section, without empty sections. The smallest outage is omitted, because
   /// it may count machines for one design and zones for another.
   var groups: [(title: String, rows: [Row])] {
-    let shown = allRows.filter { $0.id != "smallestOutage" && !$0.isUnknownTime }
+    let shown = allRows.filter { $0.id != "smallestOutage" }
     return Group.allCases.map { group in (group.rawValue, shown.filter { $0.group == group }) }
       .filter { !$0.1.isEmpty }
   }
@@ -52,30 +50,22 @@ package struct DesignComparison {
   /// Every row in the order of the sections, for JSON and CSV.
   var allRows: [Row] { Group.allCases.flatMap { group in rows.filter { $0.group == group } } }
 
-  /// `costs` has the cost of each design, if they were planned. `variants` returns a design under the
-  /// requirements of each of the others.
+  /// `costs` has the cost of each design, if they were planned. `premises` has the assumptions that
+  /// they were generated from, and is `nil` unless they come from options. `variants` returns a design
+  /// under the requirements of each of the others.
   package init(
     _ designs: [(name: String, assessment: Assessment)], costs: [String] = [],
-    variants: (Assessment) -> [Assessment] = { _ in [] }
+    premises: [String]? = nil, variants: (Assessment) -> [Assessment] = { _ in [] }
   ) {
     names = designs.map(\.name)
     var caveats: [Caveat] = []
-    var failoverNotes = caveats
+    var failoverNotes: [String] = []
     for (column, design) in designs.enumerated() {
-      let figures = DesignFigures(design.assessment, variants: variants(design.assessment))
-      for figure in figures.all {
-        let index = rows.firstIndex { $0.id == figure.id } ?? rows.count
-        if index == rows.count {
-          rows.append(
-            Row(
-              id: figure.id, group: figure.group, title: figure.title, noun: figure.noun,
-              figures: names.map { _ in nil }))
-        }
-        rows[index].figures[column] = figure.value
-      }
-      if let note = figures.etcdFailoverNote {
-        failoverNotes.append((.init(label: "Failover", text: note), design.name))
-      }
+      let figures = DesignFigures(
+        design.assessment, variants: variants(design.assessment), isGenerated: premises != nil)
+      add(figures, inColumn: column)
+      failoverNotes += figures.failoverNotes
+      caveats += (premises ?? []).map { (.init(label: "Assumed", text: $0), design.name) }
       if figures.isIncomplete { incompleteDesigns.append(design.name) }
       caveats += figures.caveats.map { ($0, design.name) }
       assumptions += figures.decisiveAssumptions.map { ($0, design.name) }
@@ -88,8 +78,36 @@ package struct DesignComparison {
       incompleteDesigns = []
       assumptions = []
     }
-    if failoverNotes.count < designs.count { caveats = failoverNotes + caveats }
-    notes = caveats.grouped(by: \.line.label).map(note)
+    if hasShortConclusion {
+      caveats += assumptions.map { (.init(label: "Assumed", text: $0.text), $0.design) }
+    }
+
+    if !failoverNotes.isEmpty {
+      notes = ["Failover: \(failoverNotes.uniqued.joined(separator: "; "))."]
+    }
+    notes += caveats.grouped(by: \.line.label).map(note)
+  }
+
+  /// Whether there are too many designs to compare each in a sentence. The notes then have the
+  /// assumptions.
+  var hasShortConclusion: Bool { names.count > 2 }
+
+  /// Fills one column. A figure that the earlier designs lack gets a row after the previous figure.
+  private mutating func add(_ figures: DesignFigures, inColumn column: Int) {
+    var next = 0
+    for figure in figures.all {
+      let existing = rows.firstIndex { $0.id == figure.id }
+      if existing == nil {
+        let row = Row(
+          id: figure.id, group: figure.group, title: figure.title, noun: figure.noun,
+          figures: names.map { _ in nil })
+        rows.insert(row, at: next)
+      }
+
+      let index = existing ?? next
+      rows[index].figures[column] = figure.value
+      next = index + 1
+    }
   }
 
   private typealias Caveat = (line: Summary.Line, design: String)
@@ -111,7 +129,8 @@ package struct DesignComparison {
 
   /// Compares the clusters of several paths. Those with the same name go by their paths.
   package init(
-    _ reports: [(path: String, table: TableReport)], variants: (Assessment) -> [Assessment]
+    _ reports: [(path: String, table: TableReport)], premises: [String]?,
+    variants: (Assessment) -> [Assessment]
   ) {
     let names = reports.flatMap(\.table.clusters).map(\.cluster.name)
     self.init(
@@ -121,6 +140,6 @@ package struct DesignComparison {
           let place = table.clusters.count == 1 ? path : "\(path): \(name)"
           return (name: names.count { $0 == name } == 1 ? name : place, assessment: assessment)
         }
-      }, variants: variants)
+      }, premises: premises, variants: variants)
   }
 }

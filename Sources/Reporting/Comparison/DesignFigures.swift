@@ -9,7 +9,6 @@ struct DesignFigure {
   enum Meaning: Equatable {
     case count(Int)
     case down
-    case unknownTime
     case requirement(isMet: Bool)
   }
 
@@ -28,6 +27,9 @@ struct DesignFigure {
     return tolerance.limit.map { DesignFigure("unknown (at most \($0))") }
   }
 
+  /// Returns a failover time, which is `nil` if it is unknown.
+  static func time(_ words: String?) -> DesignFigure { DesignFigure(words ?? "unknown") }
+
   var count: Int? { if case .count(let count) = meaning { count } else { nil } }
 }
 
@@ -40,27 +42,23 @@ struct DesignFigures {
   private(set) var caveats: [Summary.Line] = []
   /// The assumptions without which the design would survive fewer failures.
   private(set) var decisiveAssumptions: [String] = []
-  /// The time that API servers need to leave a dead etcd member, if they list several.
-  private(set) var etcdFailoverNote: String?
+  /// The clauses that explain the failover times.
+  private(set) var failoverNotes: [String] = []
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
   let isIncomplete: Bool
 
-  /// `variants` are the same design under the requirements of the other designs.
-  init(_ described: Assessment, variants: [Assessment]) {
+  /// `variants` are the same design under the requirements of the other designs. A design that
+  /// `isGenerated` has no load balancer on purpose, so that is not a missing fact.
+  init(_ described: Assessment, variants: [Assessment], isGenerated: Bool) {
     let assessment = described.typicalTopology?.assessment ?? described
     let table = assessment.isPartial ? nil : ComponentTable(assessment)
     let components = table?.rows ?? []
-    isIncomplete = described.typicalTopology != nil || !assessment.coversClientAccess
+    isIncomplete =
+      !isGenerated && (described.typicalTopology != nil || !assessment.coversClientAccess)
     addSize(assessment)
     addTolerance(assessment, components: components)
-    for row in components where row.canFailOver && !row.isSecondaryEtcd {
-      add(
-        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-        row.failover.map { DesignFigure($0) } ?? DesignFigure("unknown", meaning: .unknownTime))
-    }
-    etcdFailoverNote = table?.reconnection.map {
-      "an API server that lists several etcd members can take \($0) to leave a dead one"
-    }
+    if let table { addFailover(assessment, table: table) }
+
     let isDown = assessment.status(of: .controlPlane) == .down
     let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
       cut.first.map { Words.counted(cut.count, Words.noun(of: $0.failureClass)) }
@@ -79,7 +77,8 @@ struct DesignFigures {
         "requirement/\(result.id)", .requirements, result.text,
         DesignFigure(result.result, meaning: meaning))
     }
-    let summary = described.summaryWithoutFix
+    var summary = described.summaryWithoutFix
+    if isGenerated { summary.unknown.removeAll(where: \.isAboutClientAccess) }
     // An unmet requirement has its own row, whichever design states it.
     let errors = summary.errors.count { $0 != Catalog.unmetRequirement.name }
     if errors > 0 {
@@ -95,6 +94,9 @@ struct DesignFigures {
       assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
     {
       decisiveAssumptions.append("the managed load balancer stays up")
+    }
+    if isGenerated {
+      caveats += [Summary.Line]("Not covered", ["the load balancer in front of the API servers"])
     }
     if assessment.cluster.spansSites {
       caveats += [Summary.Line]("Not covered", ["latency between sites"])
@@ -158,6 +160,52 @@ struct DesignFigures {
           ?? DesignFigure("unknown"),
         counting: "control-plane node")
     }
+  }
+
+  private mutating func addFailover(_ assessment: Assessment, table: ComponentTable) {
+    for row in table.rows where row.canFailOver && !row.isSecondaryEtcd {
+      var time = row.failover
+      if row.failureClass == .etcdMember {
+        let election = assessment.timing(.etcdElection).spoken
+        add("failover/etcd-election", .failover, "etcd election", .time(election))
+        time = Self.clientErrorsAfterMemberLoss(assessment)
+        failoverNotes = Self.notesOnMemberLoss(assessment.cluster, reconnection: table.reconnection)
+      }
+      add(
+        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
+        .time(time))
+    }
+  }
+
+  /// Returns the longest time for which clients can see errors after one etcd member or its machine
+  /// fails, or `nil` if any part of it is unknown. The election alone would favor stacked etcd, where
+  /// clients must also leave the member's API server.
+  private static func clientErrorsAfterMemberLoss(_ assessment: Assessment) -> String? {
+    let cluster = assessment.cluster
+    let members = cluster.etcd.voters.map { Element(.etcdMember, $0.name) }
+    let machines = cluster.etcd.voters.compactMap(\.node).map {
+      Element(.node, cluster.nodes[$0].name)
+    }
+    let events = assessment.timelines(afterEach: (members + machines).map { [$0] }).flatMap(\.self)
+    guard var errors = events.clientErrors else { return nil }
+    if errors.isUnbounded { return FailoverTimes.unbounded }
+
+    // The events belong to different failures, so only their upper limit holds for all.
+    errors.earliestSeconds = 0
+    return errors.spoken
+  }
+
+  private static func notesOnMemberLoss(_ cluster: Cluster, reconnection: String?) -> [String] {
+    var notes = ["the time for an etcd member is how long clients can see errors after its loss"]
+    if cluster.etcd.voters.compactMap(\.node).contains(where: cluster.isControlPlaneNode) {
+      notes.append(
+        "with stacked etcd, that includes the time to leave the API server on the same node")
+    }
+    if let reconnection {
+      notes.append(
+        "an API server that lists several members can take \(reconnection) to leave a dead one")
+    }
+    return notes
   }
 
   private func nodeTolerance(_ assessment: Assessment) -> DesignFigure? {

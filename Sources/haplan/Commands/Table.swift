@@ -6,6 +6,7 @@ import Fixing
 import HaplanKit
 import Reporting
 import Syntax
+import SystemCalls
 
 /// The formats of `table`.
 enum TableFormat: String, ExpressibleByArgument, CaseIterable {
@@ -19,10 +20,12 @@ struct Table: ClusterCommand {
     discussion: """
       EXAMPLES
         haplan table cluster.yaml
-        haplan table -v cluster.yaml                    add the details by service
-        haplan table --assume machine=0.004 cluster.yaml   add the availability
-        haplan table --summary clusters/                one row per cluster
+        haplan table --topology stacked,external --members 3,5    compare designs
+        haplan table --members 3,4,5 --zones a,b,c --survive '1 zone'
         haplan table --compare stacked.yaml external.yaml
+        haplan table --members 3,5 --assume machine=0.004   add the availability
+        haplan table -v cluster.yaml                    add the details by service
+        haplan table --summary clusters/                one row per cluster
         haplan table -o markdown cluster.yaml >> design.md
         haplan table -o json cluster.yaml | jq '.clusters[0].services[].tolerance'
         haplan table --check docs/ha.md cluster.yaml    exit 1 if the table is stale
@@ -62,13 +65,28 @@ struct Table: ClusterCommand {
     completion: .list(Service.allCases.map(\.rawValue)))
   var service = "api-write"
 
+  @OptionGroup var designOptions: DesignOptions
   @OptionGroup var reviewOptions: ReviewOptions
   @OptionGroup(title: InputOptions.title) var input: InputOptions
   @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   var ignoredOwnFlags: [IgnoredFlags] {
     let isIgnored = service != Service.apiWrite.rawValue && output != .openpsa
-    return [IgnoredFlags(["service": isIgnored], without: "-o openpsa")].compactMap(\.self)
+    let hasOnlyStackedDesigns = (try? generatedDesigns)?.topologies == [.stacked]
+    return [
+      IgnoredFlags(["service": isIgnored], without: "-o openpsa"),
+      IgnoredFlags(
+        ["control-planes": hasOnlyStackedDesigns && input.controlPlanes != nil],
+        without: "an external design; a stacked one has a node for each of its --members"),
+    ].compactMap(\.self)
+  }
+
+  /// The designs that the options describe; `nil` if the clusters come from files.
+  private var generatedDesigns: GeneratedDesigns? {
+    get throws {
+      if designOptions.givenOption == nil { return nil }
+      return try designOptions.designs(controlPlanes: input.controlPlanes)
+    }
   }
 
   func validate() throws {
@@ -79,10 +97,12 @@ struct Table: ClusterCommand {
     if summary, check != nil || update != nil {
       throw ValidationError("--summary cannot be used with --check or --update")
     }
-    if reviewOptions.compare, summary || check != nil || update != nil || output == .openpsa {
+    let comparingOption = reviewOptions.compare ? "--compare" : designOptions.givenOption
+    if let comparingOption, summary || check != nil || update != nil || output == .openpsa {
       throw ValidationError(
-        "--compare cannot be used with --summary, --check, --update or -o openpsa")
+        "\(comparingOption) cannot be used with --summary, --check, --update or -o openpsa")
     }
+    try validateDesignOptions()
     if summary, output == .html || output == .openpsa {
       throw ValidationError("--summary supports -o text, markdown, csv and json")
     }
@@ -92,14 +112,37 @@ struct Table: ClusterCommand {
     }
   }
 
+  private func validateDesignOptions() throws {
+    guard let option = designOptions.givenOption else { return }
+    if let path = input.paths.first {
+      throw ValidationError(
+        "\(option) describes designs without a file, so it cannot be used with the path "
+          + "`\(Visible.text(path))`; separate its values with commas, or compare files with --compare"
+      )
+    }
+    guard live.context == nil, live.collectors.isEmpty else {
+      throw ValidationError(
+        "\(option) reads no cluster, so it cannot be used with --context, --ssh or --from-command")
+    }
+    _ = try generatedDesigns
+  }
+
   /// Prints the tables, or checks or updates those in a document. Exits 1 if the document is stale.
   func run() throws {
     var request = input.request(live)
     reviewOptions.apply(to: &request)
-    if reviewOptions.compare { return try printComparison(for: request) }
+    if let generated = try generatedDesigns {
+      let designs = try reviewOptions.designs(generated, for: request)
+      return try printComparison(of: designs, premises: generated.premises, for: request)
+    }
+    if reviewOptions.compare {
+      return try printComparison(of: designsInFiles(for: request), for: request)
+    }
 
     let inputList = Reading.gather(request.options)
     let reading = Reading.read(inputList, options: request.options)
+    // This follows the error that no config was found.
+    defer { if reading.fileCount == 0, !input.allowEmpty { suggestDesignOptions() } }
     try request.requireInputs(reading)
     try Output.keep(update ?? request.outputFile, afterProblemsIn: reading)
     try reviewOptions.validate(for: reading.describedClusters)
@@ -137,9 +180,26 @@ struct Table: ClusterCommand {
     return check == nil && !summary && [.text, .markdown, .html].contains(format)
   }
 
-  private func printComparison(for request: InputRequest) throws {
+  /// Reads the designs for `--compare`. If the user has no files, it also shows how to do without them.
+  private func designsInFiles(for request: InputRequest) throws -> [ReviewOptions.Design] {
+    do {
+      return try reviewOptions.designs(of: request)
+    } catch ExitStatus.impossible where input.paths.allSatisfy({ System.kind(of: $0) == nil }) {
+      suggestDesignOptions()
+      throw ExitStatus.impossible
+    }
+  }
+
+  private func suggestDesignOptions() {
+    Output.notice("to compare designs without a file, run:")
+    Output.printToStandardError("  haplan table --topology stacked,external --members 3,5\n")
+  }
+
+  private func printComparison(
+    of designs: [ReviewOptions.Design], premises: [String]? = nil, for request: InputRequest
+  ) throws {
     let comparison = TableReporter.comparison(
-      of: try reviewOptions.designs(of: request).map { (path: $0.path, table: $0.table) })
+      of: designs.map { (path: $0.path, table: $0.table) }, premises: premises)
     try Output.deliver(render(comparison, request.terminal), to: request.outputFile)
   }
 

@@ -45,16 +45,58 @@ import Testing
 
   @Test func `a separate etcd for events does not hide the main one's failover time`() throws {
     let table = try compare(["stacked", "events"], with: ["table"])
-    #expect(table.contains("| etcd member | up to 2 s | up to 2 s |"), "\(table)")
+    #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
     #expect(!table.contains("of the etcd members"), "\(table)")
   }
 
   @Test func `each row compares like with like, and a note explains the failover times`() throws {
     let table = try compare(["stacked", "external"], with: ["table"])
-    #expect(table.contains("| **etcd member** | **up to 2 s** | **up to 40 s** |"), "\(table)")
+    #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
+    #expect(table.contains("| **etcd member** | **unknown** | **up to 40 s** |"), "\(table)")
+    #expect(table.contains("| API server | unknown | unknown |"), "\(table)")
     #expect(!table.contains("outage after losing"))
     #expect(table.contains("to leave a dead one"))
     #expect(try !compare(["stacked", "four"], with: ["table"]).contains("dead one"))
+  }
+
+  @Test func `the config of the load balancers settles the time for a stacked member`() throws {
+    let directory = try TemporaryDirectory()
+    for topology in ["stacked", "external"] {
+      try directory.haplan(
+        "plan --zones a,b,c --topology \(topology) --load-balancers 2 --vip 10.0.0.9 "
+          + "--emit kubeadm,haproxy,keepalived --output-dir \(topology)")
+    }
+    let table = try directory.haplan("table --compare stacked external").stdout
+    #expect(table.contains(/etcd member\** \| \**up to \d+ s\** \| \**up to 40 s/), "\(table)")
+    #expect(!table.contains(/etcd member\** \| \**up to 2 s/), "\(table)")
+  }
+
+  @Test(arguments: [
+    (
+      ["four", "stacked", "external"],
+      "stacked is the smallest design that survives the loss of any 1 machine. All survive any 1 machine."
+    ),
+    (
+      ["two", "broken", "four", "external"],
+      "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure."
+    ),
+  ])
+  func `more than two designs open with two sentences`(names: [String], conclusion: String) throws {
+    #expect(try compare(names, with: ["table"]).prefix { $0 != "\n" } == conclusion)
+  }
+
+  @Test func `a short conclusion leaves its assumptions to the notes`() throws {
+    let nodes = "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
+    let directory = try TemporaryDirectory(files: [
+      "vip.yaml": nodes + "loadBalancer: {type: kube-vip, vip: 10.0.0.9}\n",
+      "nlb.yaml": nodes + "loadBalancer: {type: cloud}\n", "bare.yaml": nodes,
+    ])
+    let report = try directory.haplan("table --compare -o json vip.yaml nlb.yaml bare.yaml").json()
+    let notes = try #require(report["notes"] as? [String]).joined()
+
+    #expect(report["conclusion"] as? String == "All survive any 1 machine or any 1 zone.")
+    #expect(notes.contains("the managed load balancer stays up (nlb)"), "\(notes)")
+    #expect(notes.contains("layer 2 network") && notes.contains("(bare)"), "\(notes)")
   }
 
   @Test func `the report folds each design`() throws {

@@ -79,6 +79,21 @@ import Testing
     return phrase?.components(separatedBy: " for ").first
   }
 
+  /// Returns the longest of the client errors that `what-if` reports for each member and its machine.
+  private static func memberLossTime(_ assessment: Assessment) -> String {
+    let cluster = assessment.cluster
+    let losses = cluster.etcd.voters.flatMap { member in
+      [Element(.etcdMember, member.name)]
+        + [member.node].compactMap { $0.map { Element(.node, cluster.nodes[$0].name) } }
+    }
+    let times = losses.compactMap { assessment.timeline(afterFailing: [$0]).clientErrors }
+    if times.contains(where: \.isUnbounded) { return "may never finish" }
+
+    let limits = times.compactMap(\.latestSeconds)
+    guard limits.count == times.count, let longest = limits.max() else { return "unknown" }
+    return "up to \(Int(longest.rounded(.up))) s"
+  }
+
   private static func agrees(
     _ row: Comparison.Row, _ value: String, with own: String, _ assessment: Assessment
   ) -> Bool {
@@ -100,6 +115,10 @@ import Testing
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
     case "topology": return own.contains("| etcd (\(value))")
+    case "failover" where type == "etcd-election":
+      let seconds = assessment.timing(.etcdElection).latestSeconds
+      return seconds.map { value.hasSuffix("\(Int($0.rounded(.up))) s") } ?? (value == "unknown")
+    case "failover" where type == "etcd-member": return value == memberLossTime(assessment)
     case "failover": return failoverTime(of: type, in: own) ?? "unknown" == value
     case "smallestOutage":
       let kind = value.drop { $0 != " " }.dropFirst().replacing(/s$/, with: "")
