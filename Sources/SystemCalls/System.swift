@@ -166,6 +166,13 @@ package enum System {
     return fstat(descriptor, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO
   }
 
+  /// Returns whether a descriptor refers to the file at `path`, and that file is empty.
+  package static func isEmptyFile(_ descriptor: Int32, at path: String) -> Bool {
+    var (opened, named) = (stat(), stat())
+    guard fstat(descriptor, &opened) == 0, stat(path, &named) == 0 else { return false }
+    return opened.st_dev == named.st_dev && opened.st_ino == named.st_ino && named.st_size == 0
+  }
+
   /// Writes all bytes to a descriptor. Returns `false` on an error, such as a closed pipe or a full
   /// disk.
   package static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {

@@ -61,7 +61,7 @@ struct Init: ParsableCommand {
         try starterFiles()
       }
     defer { if release == nil, let help = ci?.releaseHelp { Output.notice(help) } }
-    if print {
+    if isPrinting {
       try Output.print(files[0].text)
       return Output.printToStandardError(ci?.mergeHelp ?? "")
     }
@@ -87,6 +87,18 @@ struct Init: ParsableCommand {
         "\(path) already exists and was not changed; use --print to see the new content")
     }
     if !refused.isEmpty { throw ExitStatus.impossible }
+  }
+
+  /// Whether the file goes to standard output. In `haplan init > cluster.yaml`, the shell has created an
+  /// empty file, which the user expects haplan to fill.
+  private var isPrinting: Bool {
+    // Only Linux reveals the path of standard output.
+    let paths = [InitTemplate.specPath, System.realPath("/dev/stdout")].compactMap(\.self)
+    return print
+      || paths.contains { path in
+        [".yaml", ".yml"].contains(where: path.hasSuffix)
+          && System.isEmptyFile(Output.Stream.results.rawValue, at: path)
+      }
   }
 
   private static func exists(_ file: (path: String, text: [UInt8])) -> Bool {
@@ -115,15 +127,15 @@ struct Init: ParsableCommand {
     // A new config would hide the one in a directory above.
     let existing = Configuration.ofRun(Options()).first?.path
     if clusters {
-      guard let existing, !print else { return section }
+      guard let existing, !isPrinting else { return section }
       Output.notice(
         "\(existing) already exists and was not changed; use --print to see the section")
       throw ExitStatus.impossible
     }
-    if !print, System.kind(of: InitTemplate.specPath) != nil {
+    if !isPrinting, System.kind(of: InitTemplate.specPath) != nil {
       return Self.withSchema("", allowsDescriptions: InitTemplate.isExistingFileDescription)
     }
-    guard draft.hasDeclarableFiles, !print else { return try spec() }
+    guard draft.hasDeclarableFiles, !isPrinting else { return try spec() }
     if draft.isDeclared, let existing {
       Output.notice("\(existing) already declares clusters; run `haplan check .`")
       throw ExitStatus.done
@@ -138,7 +150,7 @@ struct Init: ParsableCommand {
   }
 
   private func spec() throws -> [(path: String, text: [UInt8])] {
-    guard let spec = InitTemplate.spec(in: ".") ?? (print ? StarterSpec.text : nil) else {
+    guard let spec = InitTemplate.spec(in: ".") ?? (isPrinting ? StarterSpec.text : nil) else {
       Output.notice(
         "this directory already has config for several clusters; run `haplan check .`, "
           + "or `haplan init --print` for a starter spec")
