@@ -62,6 +62,12 @@ package struct HelpPage {
     return Array(sections.filter { !$0.isEmpty }.joined(separator: [""]))
   }
 
+  /// The long name of every option of the command, such as `--zones`.
+  package var optionNames: [String] { arguments.flatMap(longNames).map { "--" + $0 } }
+
+  /// The short name of every option that has one, such as `-o`.
+  package var shortOptionNames: [String] { arguments.flatMap(shortNames).map { "-" + $0 } }
+
   // MARK: Commands and options
 
   private var arguments: [DataNode] { command?["arguments"]?.children ?? [] }
@@ -130,8 +136,12 @@ package struct HelpPage {
     return names == ["output"] ? "FORMAT" : "VALUE"
   }
 
-  private func longNames(of option: DataNode) -> [String] {
-    (option["names"]?.children ?? []).filter { $0["kind"]?.text == "long" }.compactMap {
+  private func longNames(of option: DataNode) -> [String] { names(of: option, kind: "long") }
+
+  private func shortNames(of option: DataNode) -> [String] { names(of: option, kind: "short") }
+
+  private func names(of option: DataNode, kind: String) -> [String] {
+    (option["names"]?.children ?? []).filter { $0["kind"]?.text == kind }.compactMap {
       $0["name"]?.text
     }
   }
@@ -145,8 +155,7 @@ package struct HelpPage {
   }
 
   private func optionRow(_ option: DataNode) -> (label: String, text: String) {
-    let short = (option["names"]?.children ?? []).filter { $0["kind"]?.text == "short" }.compactMap
-    { $0["name"]?.text }
+    let short = shortNames(of: option)
     // The first long name is the current one, and any other is kept for compatibility.
     let long = longNames(of: option).prefix(showsAll ? .max : 1)
     let names = (short.map { "-" + $0 } + long.map { "--" + $0 }).joined(separator: ", ")

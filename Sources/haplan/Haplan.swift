@@ -13,8 +13,10 @@ struct Haplan: ParsableCommand {
     discussion: """
       EXAMPLES
         haplan check cluster.yaml        show findings and fault tolerance
-        haplan check .                   check every cluster in this directory
+        haplan table --members 3,5       compare stacked and external etcd
+        haplan plan --zones a,b,c --survive 2    tolerate 2 machine failures
         haplan improve cluster.yaml      find the fewest changes that help
+        haplan check .                   check every cluster in this directory
         haplan table cluster.yaml        print a table for a design review
         haplan can-drain m1              check whether m1 can be taken down now
         kubectl … | haplan check -       read from standard input
@@ -44,7 +46,7 @@ struct Haplan: ParsableCommand {
   }
 
   /// The arguments of this run.
-  private static var arguments: [String] {
+  static var arguments: [String] {
     Plugin.arguments(Array(CommandLine.arguments.dropFirst()), commands: commandNames)
   }
 
@@ -58,7 +60,6 @@ struct Haplan: ParsableCommand {
     "compare": ["diff", "table --compare"], "improve --fix": ["improve --write"],
     "check --write": ["check --fix", "improve --write"], "check --dry-run": ["check --diff"],
     "improve --dry-run": ["improve --diff"], "check --format": ["check -o FORMAT"],
-    "plan --masters": ["plan --survive \"1 node\""], "quorum": ["explain quorum"],
     "version": ["--version"],
   ]
 
@@ -131,22 +132,35 @@ struct Haplan: ParsableCommand {
   /// Prints the parser's message: the requested help or version, or a usage error.
   private static func printParserMessage(_ text: String, isAsked: Bool) -> ExitStatus {
     guard isAsked else {
-      let meant = meantCommands.map { "'haplan \($0)'" }
-      // The parser suggests the flag with the closest spelling, which is not the one that was meant.
-      let message = meant.isEmpty ? text : withoutSuggestion(text)
-      let problem = message.trimmingPrefix("Error: ").replacing("[<paths> ...]", with: "[PATHS...]")
-        .replacing("[<options>]", with: "[options]")
-      Output.printToStandardError("haplan: \(problem)\n")
-      if !meant.isEmpty {
-        Output.printToStandardError("Did you mean \(Words.listed(meant, "or"))?\n")
-      }
-      if let file = fileGivenAsFormat, givenCommand is any ClusterCommand.Type {
-        Output.printToStandardError("-o selects a format. Did you mean '--output-file \(file)'?\n")
-      }
+      printUsageError(text)
       return .impossible
     }
     let help = Help.page(for: arguments) ?? text + "\n"
     do throws(ExitStatus) { try Output.print(help) } catch { return error }
     return .done
+  }
+
+  /// Prints the parser's error, followed by the commands that the user may have meant.
+  private static func printUsageError(_ text: String) {
+    let hints = ExampleHints(arguments: arguments)
+    let meant = meantCommands.map { "'haplan \($0)'" }
+
+    // The parser suggests the flag with the closest spelling, however distant that is.
+    let message = meant.isEmpty && hints.hasMisspelledOption ? text : withoutSuggestion(text)
+    var problem = message.trimmingPrefix("Error: ").replacing("[<paths> ...]", with: "[PATHS...]")
+      .replacing("[<options>]", with: "[options]")
+    // The parser's first line would call a command an unexpected argument.
+    if let name = hints.unknownCommand, let usage = problem.ranges(of: "\nUsage: ").last {
+      problem = "unknown command `\(Visible.text(name))`" + problem[usage.lowerBound...]
+    }
+    Output.printToStandardError("haplan: \(problem)\n")
+
+    if !meant.isEmpty {
+      Output.printToStandardError("Did you mean \(Words.listed(meant, "or"))?\n")
+    }
+    if let file = fileGivenAsFormat, givenCommand is any ClusterCommand.Type {
+      Output.printToStandardError("-o selects a format. Did you mean '--output-file \(file)'?\n")
+    }
+    Output.printToStandardError(hints.afterUsageError)
   }
 }

@@ -30,9 +30,10 @@ struct Check: ClusterCommand {
 
       EXAMPLES
         haplan check cluster.yaml
-        haplan check /etc/systemd/system/kube-apiserver.service
-        haplan check --profile prod --fail-on warning .
         haplan check --survive '1 zone' clusters/
+        haplan check --profile prod --fail-on warning .
+        haplan check --fix cluster.yaml            fix flags and settings
+        haplan check /etc/systemd/system/kube-apiserver.service
         haplan check --kubernetes-version 1.37 .   check before an upgrade
         haplan check --diff . | git apply
         haplan check -o json kubeadm.yaml | jq '.findings[].rule'

@@ -27,8 +27,8 @@ struct Migrate: ClusterCommand {
         haplan migrate one.yaml three.yaml
         haplan migrate inventory/ new-inventory/ -o markdown > runbook.md
         haplan migrate cluster.yaml --survive '1 zone'           the fewest changes
-        haplan migrate one.yaml three.yaml --live members.json   where to resume
         haplan migrate live: --dead m2                           replace a dead node
+        haplan migrate one.yaml three.yaml --live members.json   where to resume
         haplan migrate cluster.yaml --dead m2,m3 --recover       restore lost quorum
 
       FROM and TO are inputs that list the etcd members: a haplan spec, an inventory, or the output \

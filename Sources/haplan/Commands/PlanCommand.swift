@@ -23,10 +23,13 @@ struct PlanCommand: ClusterCommand {
       Use plan to design a new control plane; improve makes the fewest changes to an existing one.
 
       EXAMPLES
-        haplan plan servers.yaml               choose a role for each server
-        haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml
+        haplan plan --zones a,b,c --survive 2    tolerate 2 machine failures
+        haplan plan --zones a,b,c --topology external --load-balancers 2
+        haplan plan servers.csv --vip 10.0.0.5   choose a role for each server
         haplan plan servers.yaml --emit kubeadm,kube-vip --output-dir lab
+        haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml
         haplan plan --zones a,b,c              survive any 1 machine or zone
+        haplan table --members 3,5             compare stacked and external etcd
         haplan plan --zones a,b,c --survive zone=1,node=1 --members 9 > cluster.yaml
         haplan plan --zones a,b --witness c --survive zone=1 -o text
         haplan plan request.yaml -o json
@@ -157,13 +160,6 @@ struct PlanCommand: ClusterCommand {
       without: "an existing cluster; the requirements decide the number of nodes")
   }
 
-  private static let examples = """
-      haplan plan --zones a,b,c               # design a cluster for three zones
-      haplan plan servers.csv --vip 10.0.0.5  # choose a role for each server
-      haplan plan cluster.yaml                # redesign an existing cluster
-
-    """
-
   /// The server list, plan request or cluster to plan from.
   var file: String? { input.paths.first }
   /// The value of `--from`, with `--context` applied if it is `live:`.
@@ -266,8 +262,8 @@ struct PlanCommand: ClusterCommand {
       zones != nil || witness != nil || !survive.isEmpty || failover.limit != nil
     if hasInput || hasRequestFlags { return }
 
-    Output.notice("plan needs a server list, a cluster or --zones. For example:")
-    Output.printToStandardError(Self.examples)
+    Output.notice("plan needs a server list, a cluster or --zones")
+    Output.printToStandardError(ExampleHints(arguments: Haplan.arguments).forIncompleteCommand)
     throw .impossible
   }
 

@@ -1,0 +1,143 @@
+import ArgumentParser
+import Documentation
+import Reporting
+import Syntax
+
+/// Chooses the examples from `--help` that lead from a wrong command line to a right one.
+///
+/// The examples that mention the user's words come first. A command's first examples fill the rest,
+/// so those must show its main options.
+struct ExampleHints {
+  private static let limit = 4
+  /// The most examples that are chosen for their words, which leaves room for the main options.
+  private static let matchLimit = 2
+
+  private let command: any ParsableCommand.Type
+  /// The arguments after the command's name, without values after `=`.
+  private let words: [String]
+
+  init(arguments: [String]) {
+    var command: any ParsableCommand.Type = Haplan.self
+    var rest = arguments.prefix { $0 != "--" }
+    while let child = command.configuration.subcommands.first(where: {
+      $0._commandName == rest.first
+    }) {
+      command = child
+      rest.removeFirst()
+    }
+
+    self.command = command
+    words = rest.map { String($0.prefix { $0 != "=" }) }
+  }
+
+  /// The word in the place of a command, if no command has that name.
+  var unknownCommand: String? {
+    guard !command.configuration.subcommands.isEmpty, let word = words.first else { return nil }
+    return word.hasPrefix("-") || word == "help" ? nil : word
+  }
+
+  /// Whether an unknown option is a typo of one that exists.
+  var hasMisspelledOption: Bool {
+    let names = Help.helpPage(of: command, named: "").optionNames
+    return unknownOptions.contains { Spelling.nearest(to: $0, among: names) != nil }
+  }
+
+  /// The examples to print after a usage error. If only a value or a combination is wrong, they are
+  /// limited to those with the same options.
+  var afterUsageError: String {
+    if let unknownCommand { return section(examples(forCommand: unknownCommand)) }
+
+    let unknown = unknownOptions
+    if unknown.isEmpty { return section(ownExamplesWithSameOptions) }
+    return section(examples(forOptions: unknown) + Self.examples(of: command))
+  }
+
+  /// The examples to print if a command has been given too little to work with.
+  var forIncompleteCommand: String {
+    section(ownExamplesWithSameOptions.prefix(Self.matchLimit) + Self.examples(of: command))
+  }
+
+  /// Returns the best examples of any command but `explain` that mention the words.
+  static func examples(mentioning words: SearchWords) -> [CommandExample] {
+    let all = Haplan.configuration.subcommands.flatMap(examples(of:)).uniqued(by: \.command)
+      .filter { !$0.command.hasPrefix("haplan explain") }
+    return Array(ranked(all) { words.matches(in: $0.text) }.prefix(matchLimit))
+  }
+
+  /// Returns a blank line, a heading and the examples; nothing without examples.
+  static func section(_ heading: String, _ examples: [CommandExample]) -> String {
+    if examples.isEmpty { return "" }
+
+    let terminal = Terminal(width: Output.width(of: .notices))
+    return "\n\(heading):\n" + examples.text(program: Plugin.title, on: terminal)
+  }
+
+  private func section(_ examples: [CommandExample]) -> String {
+    Self.section("Examples", Array(examples.uniqued(by: \.command).prefix(Self.limit)))
+  }
+
+  /// The words that look like options. A negative number and a lone `-` are not.
+  private var options: [String] {
+    words.filter { $0.hasPrefix("-") && $0.contains(where: \.isLetter) }
+  }
+
+  private var unknownOptions: [String] {
+    let page = Help.helpPage(of: command, named: "")
+    let known = page.optionNames + page.shortOptionNames
+    // A short option may be followed by its value, as in `-ojson`.
+    return options.filter { !known.contains($0.hasPrefix("--") ? $0 : String($0.prefix(2))) }
+  }
+
+  private var ownExamplesWithSameOptions: [CommandExample] {
+    let longOptions = options.filter { $0.hasPrefix("--") }
+    return Self.ranked(Self.examples(of: command)) { longOptions.count(where: $0.uses) }
+  }
+
+  /// Returns the command's examples that mention unknown options, or else one of a command that has them.
+  private func examples(forOptions unknown: [String]) -> [CommandExample] {
+    let search = SearchWords(unknown)
+    let own = Self.ranked(Self.examples(of: command)) { search.matches(in: $0.text) }
+    if !own.isEmpty { return Array(own.prefix(Self.matchLimit)) }
+
+    let all = Haplan.configuration.subcommands.flatMap(Self.examples(of:))
+    return Array(Self.ranked(all) { unknown.count(where: $0.uses) }.prefix(1))
+  }
+
+  /// Returns the examples of any command or topic that mention the words, followed by the main ones.
+  private func examples(forCommand name: String) -> [CommandExample] {
+    let commands = command.configuration.subcommands
+    let topics = command == Haplan.self ? Explanation.topicExamples : []
+
+    // A command's summary describes its first example.
+    var summaries: [CommandExample: String] = [:]
+    for command in commands {
+      guard let first = Self.examples(of: command).first else { continue }
+      summaries[first] = command.configuration.abstract
+    }
+
+    // The name counts more than the other words, and the example more than the summary. A path says
+    // nothing about the user's intent.
+    let searches = [[name], words].map {
+      SearchWords($0.filter { !$0.contains { "./".contains($0) } })
+    }
+    let found = Self.ranked(topics + commands.flatMap(Self.examples(of:))) { example in
+      let texts = [example.text, "\(example.text) \(summaries[example] ?? "")"]
+      return searches.flatMap { texts.map($0.matches) }.reduce(0, +)
+    }
+    return found.prefix(Self.matchLimit) + Self.examples(of: command)
+  }
+
+  /// Returns the examples of a command, or those of its subcommands if it has none.
+  private static func examples(of command: any ParsableCommand.Type) -> [CommandExample] {
+    let own = CommandExample.all(inHelp: command.configuration.discussion)
+    return own.isEmpty ? command.configuration.subcommands.flatMap(examples(of:)) : own
+  }
+
+  /// Returns the examples with a positive score, highest first. Ties keep their order.
+  private static func ranked(_ examples: [CommandExample], by score: (CommandExample) -> Int)
+    -> [CommandExample]
+  {
+    examples.map { (example: $0, score: score($0)) }.filter { $0.score > 0 }
+      .sorted { $0.score > $1.score }.map(\.example)
+  }
+}

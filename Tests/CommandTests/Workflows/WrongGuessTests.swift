@@ -1,0 +1,95 @@
+import CommandTestSupport
+import Foundation
+import Testing
+
+/// A wrong option, command or topic leads to a right command.
+@Suite struct WrongGuessTests {
+  private let directory: TemporaryDirectory
+
+  init() throws { directory = try TemporaryDirectory() }
+
+  /// Returns the commands that a failed guess prints on lines of their own, without their comments.
+  private func suggestions(for guess: String) throws -> [String] {
+    let result = try directory.haplan(guess)
+    #expect(result.status == 2 && result.stdout.isEmpty, "\(result)")
+    return result.stderr.split(separator: "\n").filter {
+      $0.hasPrefix("  ") && !$0.hasPrefix("  See")
+    }
+    .map { $0.prefix { $0 != "#" }.trimmingCharacters(in: .whitespaces) }
+  }
+
+  @Test(arguments: [
+    ("check", ["--survive", "--fix", "--fail-on"]),
+    ("improve", ["--survive", "--diff", "--write"]),
+    ("diff", ["--rev"]), ("table", ["--topology", "--members", "--zones", "--compare"]),
+    ("what-if", ["--fail", "--maintain", "--partition"]),
+    ("plan", ["--zones", "--survive", "--topology", "--vip", "--emit"]),
+    ("migrate", ["--survive", "--dead"]), ("can-drain", ["--wait"]), ("init", ["--ci"]),
+    ("config show", []),
+  ])
+  func `an unknown option shows the main ones, from the command's help`(
+    command: String, options: [String]
+  ) throws {
+    let examples = try suggestions(for: "\(command) --xyzzy")
+    let help = try directory.haplan("\(command) --help").stdout
+
+    #expect((1...4).contains(examples.count), "\(examples)")
+    #expect(
+      examples.allSatisfy { help.contains($0) && $0.contains("haplan \(command)") }, "\(examples)")
+    #expect(options.filter { !examples.joined(separator: " ").contains($0) } == [])
+  }
+
+  @Test(arguments: [
+    "plan --tolerate 2", "plan --masters=5", "plan -n 5", "plan --members 5", "plan --members 3,5",
+    "table --stacked", "table --availability", "what-if --members 3", "compare stacked external",
+    "quorum 5", "design", "availability", "explain lease", "explain stacked or external",
+  ])
+  func `a design question leads to a command that needs no file`(guess: String) throws {
+    let first = try #require(try suggestions(for: guess).first { !$0.contains(".") })
+    let result = try directory.haplan(String(first.dropFirst("haplan".count)))
+    #expect(result.status == 0 && !result.stdout.isEmpty, "\(first): \(result)")
+  }
+
+  @Test(arguments: [
+    ("plan --tolerate 2", "--survive 2"), ("table --availability", "--assume"),
+    ("check --members 5", "table --topology"), ("quorum 5", "explain quorum"),
+    ("simulate", "what-if"), ("compare stacked external", "table --topology"),
+    ("validate cluster.yaml", "check cluster.yaml"), ("explain failover", "explain timings"),
+    ("explain leader election", "explain timings"),
+  ])
+  func `the best match comes first`(guess: String, part: String) throws {
+    let examples = try suggestions(for: guess)
+    #expect(examples.first?.contains(part) == true, "\(examples)")
+  }
+
+  @Test(arguments: [
+    ("validate a b", "validate"), ("config list", "list"), ("frob --zones 3", "frob"),
+  ])
+  func `an unknown command is called that`(guess: String, name: String) throws {
+    let error = try directory.haplan(guess).stderr
+    #expect(error.hasPrefix("haplan: unknown command `\(name)`\n"), "\(error)")
+    #expect(!error.contains("nexpected argument"), "\(error)")
+  }
+
+  @Test(arguments: [("--survve 2", true), ("--lease 10s", false)])
+  func `only a typo gets another option's name`(guess: String, isTypo: Bool) throws {
+    #expect(try directory.haplan("plan \(guess)").stderr.contains("Did you mean") == isTypo)
+  }
+
+  @Test func `a known command with a wrong argument is not unknown`() throws {
+    #expect(try !directory.haplan("rules extra").stderr.contains("unknown command"))
+    #expect(try suggestions(for: "table --exact").isEmpty)
+  }
+
+  @Test func `explain lists the topics and rules that mention a word`() throws {
+    let pages = try suggestions(for: "explain lease")
+    #expect(pages.contains("haplan explain timings"))
+    #expect(pages.contains("haplan explain leader-elect-lease-not-greater-than-renew"))
+  }
+
+  @Test(arguments: ["xyzzy", "''", "5", "ease"])
+  func `explain points to its index if no page mentions a word`(word: String) throws {
+    #expect(try suggestions(for: "explain \(word)").isEmpty)
+    #expect(try directory.haplan("explain \(word)").stderr.contains("`haplan explain` to list"))
+  }
+}
