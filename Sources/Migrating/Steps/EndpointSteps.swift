@@ -210,12 +210,13 @@ extension MigrationContext {
     let file = "/etc/kubernetes/kubelet.conf"
     func onEveryNode(_ commands: [String]) -> String {
       let calls = commands.map { "ssh -n \"$host\" -- \($0)" }.joined(separator: " && ")
-      return "(for host in $(echo \"$NODES\"); do \(calls) || exit; done)"
+      // A dual-stack node has two addresses, and a second visit would overwrite its backup.
+      return "(for host in $(echo \"$NODES\" | cut -d' ' -f1); do \(calls) || exit; done)"
     }
     var step = endpointStep(
       "Point every kubelet at \(endpoint.title)",
       [
-        "NODES=$(kubectl get nodes -o jsonpath='{.items[*].status.addresses[?(@.type==\"InternalIP\")].address}')",
+        "NODES=$(kubectl get nodes -o jsonpath='{range .items[*]}{.status.addresses[?(@.type==\"InternalIP\")].address}{\"\\n\"}{end}')",
         onEveryNode([
           "curl -gksS -m 5 \"https://$ENDPOINT/readyz\"", Self.repoint(file),
           "sudo systemctl restart kubelet",

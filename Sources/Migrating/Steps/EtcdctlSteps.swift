@@ -227,7 +227,8 @@ extension MigrationContext {
     ]
     step.ifItFails =
       "do not continue until `etcdctl endpoint status --cluster -w table` shows the leader, because "
-      + "removing the leader forces an election"
+      + "removing the leader forces an election; if etcdctl reports a conflicting environment variable, "
+      + "use at least version 3.4.21 or 3.5.5"
     step.typicalDuration = "under a second"
     return step
   }

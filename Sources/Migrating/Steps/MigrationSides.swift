@@ -85,8 +85,15 @@ struct MigrationSides {
   private mutating func addMembers(_ dead: Set<String>) {
     let pairs = matching.members()
     let back = Dictionary(pairs.map { ($1, $0) }, uniquingKeysWith: { first, _ in first })
+    let newLabels = to.etcd.members.indices.filter { pairs[$0] == nil }.map {
+      MigrationElement(to.etcd.members[$0], in: to).label
+    }
     for (index, member) in from.etcd.members.enumerated() {
-      let element = MigrationElement(member, in: from, tool: tool)
+      var element = MigrationElement(member, in: from, tool: tool)
+      // A name that haplan generated, and that no command uses, goes to the new member that has it.
+      let yieldsName = newLabels.contains(element.name) && element.label != element.name
+      if yieldsName { element.name = element.label }
+
       let other = back[index].map { to.etcd.members[$0] }
       oldMembers[index] = members.count
       if let new = back[index] { newMembers[new] = members.count }
@@ -98,7 +105,8 @@ struct MigrationSides {
       }
       problemMembers.append(
         .init(
-          name: member.name, before: Self.role(member), after: other.map(Self.role),
+          name: yieldsName ? element.name : member.name, before: Self.role(member),
+          after: other.map(Self.role),
           isAlive: member.canVote && !dead.contains(member.name),
           places: from.places(of: member).merging(other.map(to.places) ?? [:]) { first, _ in first }
         ))

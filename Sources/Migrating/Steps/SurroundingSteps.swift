@@ -5,9 +5,14 @@ internal import Syntax
 extension MigrationContext {
   // MARK: Before
 
+  /// Whether kubeadm has to join a control-plane node through the endpoint that the cluster already has.
+  private var joinsThroughExistingEndpoint: Bool {
+    tool == .kubeadm && endpoint == nil && sides.problem.servers.contains { $0.before == nil }
+  }
+
   /// Whether kubeadm has to join a control-plane node, although no input shows the endpoint that it needs.
   var joinsWithoutEndpoint: Bool {
-    tool == .kubeadm && endpoint == nil && sides.problem.servers.contains { $0.before == nil }
+    joinsThroughExistingEndpoint && !from.showsSharedEndpoint && !to.showsSharedEndpoint
   }
 
   var goNoGo: [Check] {
@@ -30,7 +35,7 @@ extension MigrationContext {
           expect: "the same HASH on every reachable member (retry if a write happened in between)"),
       ]
     }
-    if joinsWithoutEndpoint {
+    if joinsThroughExistingEndpoint {
       checks.append(
         Check(
           "kubectl -n kube-system get configmap kubeadm-config -o yaml | grep controlPlaneEndpoint",
@@ -205,5 +210,12 @@ extension MigrationContext {
     "Stop if a voting member becomes unhealthy unexpectedly. If two are unhealthy, do not add or "
       + "remove any member until one is back, because quorum counts every listed voting member. "
       + "Tell the team before anyone continues."
+  }
+}
+
+extension Cluster {
+  /// Whether the input has a load balancer, a VIP, or an endpoint that is not the address of one node.
+  fileprivate var showsSharedEndpoint: Bool {
+    balancers.contains { $0.kind != .nodeLocal } || endpoint != nil && endpointNode == nil
   }
 }

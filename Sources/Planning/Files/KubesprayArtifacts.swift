@@ -14,7 +14,9 @@ extension EmittedCluster {
 
   private var inventory: [String] {
     let dedicatedMembers = members.filter(\.isDedicated).map(\.machine)
-    var lines = ["# Hosts for kubespray: ansible-playbook -i inventory.yaml cluster.yml", "all:"]
+    var lines = [
+      "# Hosts for kubespray: ansible-playbook -i inventory.yaml -b cluster.yml", "all:",
+    ]
     lines += ["  hosts:"] + (controlPlaneNodes + dedicatedMembers).flatMap(host)
     lines += ["  children:"] + group("kube_control_plane", controlPlaneNodes)
     lines += group("etcd", members.map(\.machine))

@@ -56,6 +56,11 @@ struct SetupGuide {
       }
   }
 
+  /// Whether the user must install a network plugin. The other installers deploy their own.
+  private var needsNetworkPlugin: Bool {
+    ![.k3s, .rke2, .talos, .kubespray].contains(cluster.installer)
+  }
+
   private var testing: String {
     let names = [true, false].map { isRehearsed in
       Words.listed(
@@ -68,7 +73,7 @@ struct SetupGuide {
       names[1].isEmpty
         ? nil
         : "Untested: \(names[1]). Compare those steps with the upstream manual.",
-      "Installing the programs, a network plugin and the workers is not covered.",
+      "Installing the programs\(needsNetworkPlugin ? ", a network plugin" : "") and the workers is not covered.",
     ].compactMap(\.self).joined(separator: " ")
   }
 
@@ -167,7 +172,7 @@ struct SetupGuide {
     return Step(
       title: "Verify the result",
       note:
-        "Wait until the nodes are Ready, which takes a network plugin. Set KUBECONFIG to the cluster's kubeconfig\(source).",
+        "Wait until the nodes are Ready\(needsNetworkPlugin ? ", which takes a network plugin" : ""). Set KUBECONFIG to the cluster's kubeconfig\(source).",
       commands: ["haplan status --merge cluster.yaml live:"])
   }
 }

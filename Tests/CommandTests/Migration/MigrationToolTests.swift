@@ -248,7 +248,7 @@ import Testing
     #expect(result.stdout.contains("sudo mv /etc/kubernetes/manifests/etcd.yaml"))
     #expect(!result.stdout.contains("disable --now etcd\n       ssh 10.8.0"))
     #expect(result.stdout.contains("ETCD_FILE=/etc/default/etcd"))
-    #expect(result.stdout.contains("Prepare etcd-4 for etcd"))
+    #expect(result.stdout.contains("Prepare etcd-1 for etcd"))
   }
 
   @Test func `changes that Cluster API cannot make are declined`() throws {

@@ -1,4 +1,4 @@
-# Hosts for kubespray: ansible-playbook -i inventory.yaml cluster.yml
+# Hosts for kubespray: ansible-playbook -i inventory.yaml -b cluster.yml
 all:
   hosts:
     master-1:
