@@ -31,7 +31,8 @@ struct RewriteTests {
   }
 
   /// Another writer appends a line at an arbitrary point during the rewrite.
-  @Test func `a concurrent write is never lost`() throws {
+  @Test(.requiresLinux(for: "detecting that a file is open for writing"))
+  func `a concurrent write is never lost`() throws {
     defer { try? FileManager.default.removeItem(at: file) }
     for round in (0..<200).sampled {
       try Data("old\n".utf8).write(to: file)
