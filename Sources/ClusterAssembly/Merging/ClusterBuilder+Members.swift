@@ -190,7 +190,7 @@ extension ClusterBuilder {
   func separateServers() -> [SeparateServer] {
     let servers = serverStarts()
     let founders = servers.filter { $0.start == .startsNewCluster }
-    return servers.filter { server in
+    let separate = servers.filter { server in
       switch server.start {
       case .startsNewCluster: founders.count > 1
       case .joins: false
@@ -205,6 +205,11 @@ extension ClusterBuilder {
         }
       case .joinAddressUnreachable, .differs: true
       }
+    }
+    return separate.map { server in
+      var server = server
+      server.founder = founders.first { $0.machine != server.machine }?.machine
+      return server
     }
   }
 

@@ -25,6 +25,8 @@ public struct SeparateServer: Sendable {
   public let machine: String
   public let start: ServerStart
   public let place: Span
+  /// The machine of another server that starts the cluster, if there is one.
+  public var founder: String?
 
   public init(machine: String, start: ServerStart, place: Span) {
     self.machine = machine

@@ -87,12 +87,28 @@ struct FlagUnknown: Rule {
     guard !unknown.isEmpty else { return [] }
     let known = table.keys.map(String.init).sorted()
     return unknown.compactMap { flag in
-      guard
-        let guess = known.first(where: { Spelling.isWithin(2, $0, flag.name) })
-          ?? longerKnownName(flag.name, known), !sets.contains(where: { $0.flag(guess) != nil })
+      // A short name may differ by only one edit, or ETCD_PORT would be a misspelling of ETCD_CORS.
+      let nearest = Spelling.nearest(to: flag.name, among: known, most: 2)
+      guard let guess = nearest ?? longerKnownName(flag.name, known),
+        !sets.contains(where: { $0.flag(guess) != nil }),
+        !isExpanded(Self.variable(of: flag.name), in: view)
       else { return nil }
-      let variable = "ETCD_" + guess.uppercased().replacing("-", with: "_")
-      return ignoredSettingViolation(flag, meaning: variable)
+      return ignoredSettingViolation(flag, meaning: Self.variable(of: guess))
+    }
+  }
+
+  private static func variable(of flag: String) -> String {
+    "ETCD_" + flag.uppercased().replacing("-", with: "_")
+  }
+
+  /// Returns whether a file of the cluster expands a variable, which is then the user's own.
+  private func isExpanded(_ variable: String, in view: ClusterView) -> Bool {
+    let references = ["$", "${", "$("].map { $0 + variable }
+    return view.cluster.files.compactMap(view.file).contains { file in
+      let bytes = file.withoutComments.bytes[...]
+      return references.flatMap { bytes.rangesOfSubstring($0) }.contains { range in
+        bytes[range.upperBound...].first?.isNamePart != true
+      }
     }
   }
 
@@ -109,7 +125,7 @@ struct FlagUnknown: Rule {
     violation.grade = Self.mayStillStartGrade
     violation.help = "did you mean \(name)?"
     violation.setFix(
-      "correct the setting's name", safety: .unsafe, [.replaceText(flag.nameSpan, name)])
+      "rename to \(name)", safety: .unsafe, [.replaceText(flag.nameSpan, name)])
     return violation
   }
 

@@ -5,6 +5,7 @@ struct ServersJoinNobody: Rule {
   private static let etcdMembersGrade = Grade.alwaysWarning.only(
     "etcd members that each bootstrap alone")
   private static let wrongJoinAddressGrade = Grade.refused.only("a server has a wrong join address")
+  private static let rke2JoinPort = 9345
 
   static let about = RuleMetadata(
     name: "servers-join-nobody", category: .quorum,
@@ -56,7 +57,7 @@ struct ServersJoinNobody: Rule {
         var violation = Violation(
           "this node cannot join: RKE2 registers nodes on port 9345, not on the API port",
           at: server.span)
-        violation.help = "use https://\(HostPort(host: address.host, port: 9345).text)"
+        violation.help = "use https://\(HostPort(host: address.host, port: Self.rke2JoinPort).text)"
         violation.cause = server.value
         return violation
       }
@@ -83,7 +84,7 @@ struct ServersJoinNobody: Rule {
     violations += settingMismatchViolations(servers)
     violations += agentsOnAPIPort(cluster)
     violations += servers.compactMap {
-      missingJoinAddressViolation($0, cluster) ?? joinFailureViolation($0)
+      missingJoinAddressViolation($0, cluster) ?? joinFailureViolation($0, cluster)
     }
     return violations
   }
@@ -117,27 +118,34 @@ struct ServersJoinNobody: Rule {
     return [violation]
   }
 
-  /// Reports a k3s server that has neither `server` nor `cluster-init`, although its cluster
-  /// already exists. On an empty disk it would start a new cluster even with `cluster-init`, so the
+  /// Reports a k3s or RKE2 server that has neither `server` nor `cluster-init`, although its cluster
+  /// exists or another server starts it. With `cluster-init`, it would start a second cluster, so the
   /// help recommends `server`.
   private func missingJoinAddressViolation(_ server: SeparateServer, _ cluster: Cluster)
     -> Violation?
   {
-    guard case .lacks = server.start, cluster.formats.contains(.k3s) else { return nil }
-
-    // A member ID or a node dump shows that the cluster already exists.
-    let hasNodeDump = cluster.formats.contains(.nodeDump)
-    let existingMembers = cluster.etcd.members.filter { $0.id != nil || hasNodeDump }
-    let memberNodes = existingMembers.compactMap(\.node).map { cluster.nodes[$0] }
-    guard let other = memberNodes.first(where: { $0.name != server.machine }) else { return nil }
+    guard case .lacks = server.start, cluster.formats.contains(.k3s),
+      let other = nodeToJoin(from: server, in: cluster)
+    else { return nil }
 
     var violation = Violation(
       "\(server.machine) has no `server` setting, so on an empty disk it starts a separate cluster",
       at: server.place)
-    let address = HostPort(host: other.address?.value ?? other.name, port: StandardPort.apiServer)
+    let port = cluster.managingTool == .rke2 ? Self.rke2JoinPort : StandardPort.apiServer
+    let address = HostPort(host: other.address?.value ?? other.name, port: port)
     violation.help =
       "start \(server.machine) with `--server https://\(address.text)` and the cluster's token"
     return violation
+  }
+
+  /// Returns another node that is in the cluster already, or else the one that starts it.
+  private func nodeToJoin(from server: SeparateServer, in cluster: Cluster) -> Node? {
+    // A member ID or a node dump shows that the cluster already exists.
+    let hasNodeDump = cluster.formats.contains(.nodeDump)
+    let existingMembers = cluster.etcd.members.filter { $0.id != nil || hasNodeDump }
+    let memberNodes = existingMembers.compactMap(\.node).map { cluster.nodes[$0] }
+    return memberNodes.first { $0.name != server.machine }
+      ?? cluster.nodes.first { $0.name == server.founder }
   }
 
   /// A setting in which a server differs from the first server.
@@ -199,7 +207,7 @@ struct ServersJoinNobody: Rule {
   }
 
   /// Returns a violation for a server that cannot be joined, or that has a wrong join address.
-  private func joinFailureViolation(_ server: SeparateServer) -> Violation? {
+  private func joinFailureViolation(_ server: SeparateServer, _ cluster: Cluster) -> Violation? {
     var violation: Violation
     switch server.start {
     case .startsNewCluster, .joins, .differs: return nil
@@ -207,8 +215,12 @@ struct ServersJoinNobody: Rule {
       violation = Violation(
         "no server can join \(server.machine) because it starts without \(option)",
         at: server.place)
+      // Each server that got the option would start a cluster of its own.
+      let isOneOfSeveral = cluster.stated.separate.count { $0.start == server.start } > 1
       violation.help =
-        "start \(server.machine) with \(option), unless other servers have already joined it"
+        isOneOfSeveral
+        ? "start only the first server with \(option), and join the others to it"
+        : "start \(server.machine) with \(option), unless other servers have already joined it"
     case .isSingle(let option):
       violation = Violation(
         "no server can join \(server.machine) because it starts with \(option)", at: server.place)
