@@ -36,6 +36,14 @@ package struct StatedBalancer {
   /// The first of the stated addresses in alphabetical order.
   package var address: Located<String>? { addresses.min { $0.value < $1.value } }
 
+  /// The address, if it is a DNS name other than that of the only machine. Beside a VIP, it is the
+  /// name of that VIP, whereas a second IP address would conflict with it.
+  package var sharedDNSName: Located<String>? {
+    guard host == nil, let address, IPAddress.parse(address.value) == nil else { return nil }
+    let conflictsWithVIP = vip.map { IPAddress.parse($0.value) == nil } ?? false
+    return conflictsWithVIP ? nil : address
+  }
+
   /// The first of the stated VIPs. The address of kube-vip is a VIP too.
   package var vip: Located<String>? {
     vips.min { $0.value < $1.value } ?? (kind?.value == .kubeVIP ? address : nil)

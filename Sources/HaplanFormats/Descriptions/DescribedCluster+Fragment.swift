@@ -193,7 +193,8 @@ extension DescribedCluster {
   /// The address that clients use if the description has no endpoint. A VIP on a single load balancer's
   /// entry is used only if it has a port, because the model keeps that port nowhere else.
   private var endpointFromBalancers: Located<String>? {
-    if let shared = description.balancer.vip ?? description.balancer.address { return shared }
+    let stated = description.balancer
+    if let shared = stated.sharedDNSName ?? stated.vip ?? stated.address { return shared }
 
     let balancers = (lists[.balancers]?.machines ?? []).map(\.balancer)
     let vips = balancers.filter { !$0.ports.isEmpty }.compactMap(\.vip).uniqued(by: \.value)
