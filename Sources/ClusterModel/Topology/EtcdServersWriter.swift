@@ -1,4 +1,4 @@
-internal import Syntax
+public import Syntax
 
 /// Writes the value of `--etcd-servers`, for a rule's fix and for a change of topology alike. Existing
 /// endpoints keep their text, and new ones follow their style.
@@ -16,6 +16,11 @@ public struct EtcdServersWriter {
 
   /// The new members whose URL does not follow from the input.
   public var membersWithoutURL: [Member] { newMembers.filter { endpoint(of: $0) == nil } }
+
+  /// The new hosts that no input names, such as `etcd-3.example.com` for a member that is only counted.
+  public var madeUpHosts: [MadeUpValue] {
+    newMembers.compactMap { endpoint(of: $0)?.madeUpHost }.map(MadeUpValue.init(host:))
+  }
 
   /// Whether the input leaves no doubt about any new URL.
   public var isCertain: Bool { newMembers.allSatisfy { endpoint(of: $0)?.isInferred == false } }

@@ -6,6 +6,8 @@ struct MemberEndpoint: Sendable {
   /// Whether the input leaves room for another host, scheme or port. It does not if a spec gives the
   /// member's address or host name, and every listed endpoint has one scheme and etcd's standard port.
   let isInferred: Bool
+  /// The URL's host, if it is built from a name that haplan generated for the member.
+  private(set) var madeUpHost: String?
 
   /// Returns `nil` unless the URL follows from the input, or there is a `placeholder` for its host. A
   /// member that is known only by name qualifies if the other endpoints use names too.
@@ -40,7 +42,18 @@ struct MemberEndpoint: Sendable {
     let areUniform = listed.map { EndpointURL.parse($0.value) }.allSatisfy {
       $0?.scheme == model.scheme && $0?.port == StandardPort.etcd && $0?.isLoopback == false
     }
-    isInferred = !isAddressStated || !areUniform || model.scheme == nil || matched.isEmpty
+    let isMadeUp = name != nil && Self.hasOnlyGeneratedName(member, in: cluster)
+    isInferred =
+      isMadeUp || !isAddressStated || !areUniform || model.scheme == nil || matched.isEmpty
+    if isMadeUp { madeUpHost = host }
+  }
+
+  /// Returns whether the input only counts an external member, so that its machine is named after it.
+  private static func hasOnlyGeneratedName(_ member: Member, in cluster: Cluster) -> Bool {
+    guard !member.isNameStated, member.statedNode == nil, let index = member.node else {
+      return false
+    }
+    return !cluster.nodes[index].isControlPlane && cluster.nodes[index].name == member.name
   }
 
   /// Returns the member's name with the DNS domain of the other endpoints, if each of them is named

@@ -17,6 +17,9 @@ struct EtcdListFix {
     guard case .flag(let set) = server.servers.source else { return }
 
     let writer = EtcdServersWriter(endpoints(adding: missing), like: server.servers, in: cluster)
+    // A real API server must not get a host that may not exist.
+    guard spec != nil || writer.madeUpHosts.isEmpty else { return }
+
     let addresses = placeholders(writer.membersWithoutURL.count)
     var unusedAddresses = addresses[...]
     guard let listed = writer.urls(placeholder: { _ in unusedAddresses.popFirst() })?.uniqued else {
@@ -26,7 +29,8 @@ struct EtcdListFix {
     let isCertain = writer.isCertain && server.servers.strayNames.isEmpty
     setFix(
       of: &violation, titled: title(adding: names, count: missing.count, result: listed),
-      to: listed, in: set, isCertain: isCertain, madeUp: addresses)
+      to: listed, in: set, isCertain: isCertain,
+      madeUp: writer.madeUpHosts + addresses.map(MadeUpValue.init(address:)))
   }
 
   /// Sets a fix that adds made-up addresses to a list whose endpoints cannot be matched to members.
@@ -40,7 +44,8 @@ struct EtcdListFix {
     let added = addresses.map { "\(template.scheme ?? "https")://\($0):\(template.port)" }
     setFix(
       of: &violation, titled: "add the missing members to \(view.endpointsSetting(of: server))",
-      to: listed + added, in: set, isCertain: false, madeUp: addresses)
+      to: listed + added, in: set, isCertain: false,
+      madeUp: addresses.map(MadeUpValue.init(address:)))
   }
 
   /// Returns made-up addresses. Only a spec or a description gets any, because no API server runs from it.
@@ -50,10 +55,10 @@ struct EtcdListFix {
     return MadeUpValue.addresses(count, besides: file.bytes[spec.anchor.range])
   }
 
-  /// Sets a fix that writes `urls` to the flag. `madeUp` has the placeholder addresses among them.
+  /// Sets a fix that writes `urls` to the flag. `madeUp` has the placeholder hosts among them.
   private func setFix(
     of violation: inout Violation, titled title: String, to urls: [String], in set: Int,
-    isCertain: Bool, madeUp: [String]
+    isCertain: Bool, madeUp: [MadeUpValue]
   ) {
     let safety: Fix.Safety =
       if view.isManagedByKubeadm(server) {
@@ -67,7 +72,7 @@ struct EtcdListFix {
     var fix = Fix(
       title, safety: safety,
       [.setFlag(flagSet: set, name: "etcd-servers", value: urls.joined(separator: ","))])
-    fix.madeUp = madeUp.map(MadeUpValue.init(address:))
+    fix.madeUp = madeUp
     violation.setFix(by: fix)
     violation.listsMembersInSpec = spec != nil && server.servers.strayNames.isEmpty
     if !madeUp.isEmpty { violation.fixRisk = "the input has no address for a missing member" }
