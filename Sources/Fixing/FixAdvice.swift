@@ -12,6 +12,7 @@ package struct FixAdvice {
   private let list: InputList
   private let reading: Reading
   private let options: Options
+  private let acceptedRisks: AcceptedRisks
 
   /// A command that has run in memory.
   private struct Run {
@@ -29,13 +30,16 @@ package struct FixAdvice {
     self.list = list
     self.reading = reading
     self.options = options
+    acceptedRisks = AcceptedRisks(in: reading, options: options)
   }
 
   /// Returns the report with the command, and with its part in the fix of each finding. With
   /// `isTopologyOnly`, no command is recommended for other fixes, which saves time.
   package func added(to report: CheckReport, isTopologyOnly: Bool = false) -> CheckReport {
     var report = report
-    report.withdrawAdviceAgainstAcceptances()
+    report.withdrawAdvice { cluster, advised in
+      acceptedRisks.areOverruled(from: (cluster, reading.files), to: (advised, reading.files))
+    }
 
     // The recommended command must be able to read the same inputs, which rules out standard input.
     guard options.isRepeatable, report.problems.isEmpty else { return report }
@@ -93,23 +97,12 @@ package struct FixAdvice {
   /// Runs `improve --write` in memory, without the clusters in which it would remove an accepted risk. For
   /// example, a team that has accepted two sites does not want a third.
   private func runImproveKeepingAcceptances(for report: CheckReport) -> Run? {
-    func overruledClusters(_ run: Run) -> Set<String> {
-      // `improve` does not see a baseline that only `check --baseline` names.
-      let baselined = report.suppressed.filter { !$0.isInSource }
-      return baselined.clustersWithRisk(missingFrom: run.after.suppressed)
-        .intersection(run.result.topologyChanges.map(\.cluster))
-        .union(run.result.overruledClusters)
-    }
-
-    let partlyAccepted = Set(report.findings.filter(\.isPartlyAccepted).compactMap(\.cluster))
-    guard let run = runImprove(for: report, sparing: partlyAccepted) else { return nil }
-    let overruled = overruledClusters(run)
+    guard let run = runImprove(for: report, sparing: []) else { return nil }
+    let overruled = run.result.clusters(overruling: acceptedRisks)
     if overruled.isEmpty { return run }
 
-    guard let narrower = runImprove(for: report, sparing: overruled.union(partlyAccepted)) else {
-      return nil
-    }
-    return overruledClusters(narrower).isEmpty ? narrower : nil
+    guard let narrower = runImprove(for: report, sparing: overruled) else { return nil }
+    return narrower.result.clusters(overruling: acceptedRisks).isEmpty ? narrower : nil
   }
 
   /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.

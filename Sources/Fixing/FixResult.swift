@@ -91,8 +91,8 @@ package struct FixResult {
   package internal(set) var topologyChanges: [TopologyChange] = []
   /// The clusters before the run.
   package internal(set) var originalClusters: [Cluster] = []
-  /// The clusters in which a topology change removed a risk that the user has accepted.
-  package internal(set) var overruledClusters: Set<String> = []
+  /// For `improve`, the inputs just before the topology changes, when no startup error hides a risk.
+  var readingBeforeTopology: Reading?
   /// The edits behind `topologyChanges`.
   var topologyEdits: [TopologyEdit] = []
   /// Every change that was made, located in the edited files.

@@ -55,14 +55,21 @@ extension Reading {
   }
 }
 
-extension [SuppressedFinding] {
-  /// Returns the clusters that have an accepted risk which is not among the `later` ones.
-  func clustersWithRisk(missingFrom later: [SuppressedFinding]) -> Set<String> {
-    func key(_ finding: Finding) -> [String?] {
-      [finding.cluster, finding.rule, finding.risk.type]
-    }
+extension FixResult {
+  /// Returns the names of the clusters in which a topology change goes against an accepted risk.
+  package func clusters(overruling risks: AcceptedRisks) -> Set<String> {
+    guard let before = readingBeforeTopology, !topologyEdits.isEmpty else { return [] }
 
-    let remaining = Set(later.map { key($0.finding) })
-    return Set(map(\.finding).filter { !remaining.contains(key($0)) }.compactMap(\.cluster))
+    let planned = Set(topologyEdits.map(\.change.cluster))
+    let edited = Dictionary(reading.clusters.map { ($0.name, $0) }) { first, _ in first }
+    let overruled = before.clusters.filter { old in
+      guard let new = edited[old.name] else { return false }
+      // A cluster also changes if it inherits the machines that another cluster's plan edits.
+      guard planned.contains(old.name) || old.machineOutline != new.machineOutline else {
+        return false
+      }
+      return risks.areOverruled(from: (old, before.files), to: (new, reading.files))
+    }
+    return Set(overruled.map(\.name))
   }
 }

@@ -41,8 +41,7 @@ package struct Fixer {
   /// The answers of `improve` for the current state; `nil` until they are needed.
   private var plans: [TopologyPlan]?
   private var topologyEdits: [TopologyEdit] = []
-  /// The suppressed findings just before the topology changes, when no startup error hides them.
-  private var acceptedRisks: [SuppressedFinding] = []
+  private var readingBeforeTopology: Reading?
   private var log = EditLog()
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
@@ -84,7 +83,7 @@ package struct Fixer {
     // Only `improve` changes the machines, so other actions can fix all settings in the last step.
     if case .improve = way {
       correctSettings()
-      acceptedRisks = state.report.suppressed
+      readingBeforeTopology = state.reading
       let plans = searchForPlans()
       write(plans)
     }
@@ -209,7 +208,7 @@ package struct Fixer {
     result.skipped = fixes.skipped(in: state, refusal: refusal, obstacle: obstacle)
     result.topologyChanges = topologyEdits.map(\.change)
     result.topologyEdits = topologyEdits
-    result.overruledClusters = acceptedRisks.clustersWithRisk(missingFrom: state.report.suppressed)
+    result.readingBeforeTopology = readingBeforeTopology
     result.edits = log.edits(in: state)
     result.unwritten = plans.compactMap { $0.unwritten(obstacle: obstacle) }
     result.answers = plans.map(\.entry)

@@ -27,7 +27,8 @@ struct DocumentFix {
     let result = Fixer.recommendedFix(
       list, reading: reading, options: reading.options, goals: [],
       refusal: { $0 == file.path ? nil : "another file" })
-    guard !result.topologyChanges.isEmpty, result.overruledClusters.isEmpty,
+    let risks = AcceptedRisks(in: reading, options: reading.options.withConfiguredBaseline)
+    guard !result.topologyChanges.isEmpty, result.clusters(overruling: risks).isEmpty,
       let bytes = result.texts[file.path]
     else { return nil }
 

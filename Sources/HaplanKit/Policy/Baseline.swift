@@ -138,8 +138,6 @@ package struct Baseline: Sendable, Equatable {
     var fresh: [Finding] = []
     for (finding, match) in zip(report.findings, matches) {
       guard let entry = match.entry, entry.subject.map(finding.risk.isIncluded) ?? true else {
-        var finding = finding
-        finding.isPartlyAccepted = acceptsPart(of: finding, on: today)
         fresh.append(finding)
         continue
       }
@@ -166,16 +164,6 @@ package struct Baseline: Sendable, Equatable {
           + "a finding; run --write-baseline to remove \(idle == 1 ? "it" : "them")")
     }
     return notices
-  }
-
-  private func acceptsPart(of finding: Finding, on today: CalendarDay) -> Bool {
-    finding.risk.parts.contains { part in
-      entries.contains { entry in
-        guard entry.rule == finding.rule, entry.cluster == finding.cluster else { return false }
-        let lastDay = entry.expires.flatMap { CalendarDay($0) } ?? today
-        return today <= lastDay && entry.subject.map(part.isIncluded) == true
-      }
-    }
   }
 
   /// Returns the fingerprint and the baseline entry of each finding. An entry may also match by a

@@ -30,7 +30,7 @@ struct BaselineScope {
 
   /// Returns whether the run would have reported the entry's finding, if that still existed.
   func covers(_ entry: Baseline.Entry) -> Bool {
-    guard let file = checkedFiles[entry.path] else { return isDeleted(entry.path) }
+    guard let file = checkedFiles[entry.path] else { return entry.isFileGone }
     guard let rule = Catalog.rule(named: entry.rule) else { return true }
 
     let isAboutFailures = [.requirements, .failureDomain].contains(rule.about.category)
@@ -38,9 +38,13 @@ struct BaselineScope {
     return settings.isEnabled(rule.about, in: file)
   }
 
-  private func isDeleted(_ path: String) -> Bool {
+}
+
+extension Baseline.Entry {
+  /// Whether the entry's file has been deleted or renamed.
+  var isFileGone: Bool {
     // The names of running clusters, commands and hosts have a colon, as in `live:prod`.
     let isFile = !path.contains(":") && PathName.base(path) != InputGatherer.standardInputName
-    return isFile && System.kind(of: root.resolving(path)) == nil
+    return isFile && System.kind(of: Repository.root.resolving(path)) == nil
   }
 }

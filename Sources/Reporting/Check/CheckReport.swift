@@ -88,14 +88,11 @@ package struct CheckReport {
     }
   }
 
-  /// Drops the result of advice that needs a step which no finding prints, because its risk is accepted.
-  package mutating func withdrawAdviceAgainstAcceptances() {
-    let accepted = Dictionary(grouping: suppressed.map(\.finding), by: \.cluster)
-    for index in clusters.indices where clusters[index].advisedCluster != nil {
-      let name = clusters[index].name
-      let printed = findings.filter { $0.cluster == name }.flatMap(\.helpSteps)
-      let declined = accepted[name, default: []].flatMap(\.helpSteps)
-      if !declined.allSatisfy(printed.contains) { clusters[index].advisedCluster = nil }
+  /// Drops the result of the advice for each cluster that should not become the advised one.
+  package mutating func withdrawAdvice(where isUnwanted: (Cluster, _ advised: Cluster) -> Bool) {
+    for (index, report) in clusters.enumerated() {
+      guard let advised = report.advisedCluster else { continue }
+      if isUnwanted(report.cluster, advised) { clusters[index].advisedCluster = nil }
     }
   }
 

@@ -32,8 +32,6 @@ package struct Finding: Sendable {
   package var listsMembersInSpec = false
   /// For an unused suppression, the `SuppressedFinding.wording` of each rule name that its fix removes.
   package var unusedSuppressions: [String] = []
-  /// Whether a comment or baseline entry accepts a part of the risk, which has grown since.
-  package var isPartlyAccepted = false
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
   /// The fix that the recommended command applies to this finding. It may differ from `fixes`,

@@ -60,11 +60,7 @@ package struct SuppressionReview {
         let (entry, name) = matchingSuppression(
           of: finding.rule, about: finding.risk, in: cluster, at: finding.span),
         let suppression = files[file]?.entries[entry].suppression
-      else {
-        var finding = finding
-        finding.isPartlyAccepted = acceptsPart(of: finding, in: cluster)
-        return finding
-      }
+      else { return finding }
       files[file]?.entries[entry].usedNameIndices.insert(name)
       var risk = SuppressedFinding(
         finding, isInSource: true, reason: suppression.reason,
@@ -72,16 +68,6 @@ package struct SuppressionReview {
       if case .until(let day) = suppression.limit { risk.expiry = day }
       accepted.append(risk)
       return nil
-    }
-  }
-
-  /// Searches the whole file, because a finding may move to another line as its risk grows.
-  private func acceptsPart(of finding: Finding, in cluster: ClusterName?) -> Bool {
-    let valid = files[finding.span.file]?.entries.filter { !$0.isExpired } ?? []
-    let subjects = valid.flatMap(\.suppression.names).filter { $0.rule == finding.rule }.compactMap(
-      \.subject)
-    return subjects.contains { subject in
-      finding.risk.parts.contains { SuppressionSubject.includes(subject, risk: $0, of: cluster) }
     }
   }
 

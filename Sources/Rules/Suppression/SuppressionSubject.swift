@@ -13,18 +13,26 @@ package enum SuppressionSubject {
     return subject.isEmpty ? finding.rule : "\(finding.rule)(\(subject))"
   }
 
-  /// Returns whether a subject includes a risk of a cluster. It may omit the path that tells clusters with
-  /// the same name apart, because that depends on the other inputs of a run.
+  /// Returns whether a subject includes a risk of a cluster.
   package static func includes(_ subject: String, risk: Risk, of cluster: ClusterName?) -> Bool {
-    guard let key = subject.rangeOfSubstring(clusterKey) else {
-      return risk.isIncluded(in: subject)
+    let parts = parts(of: subject)
+    guard let written = parts.cluster else { return risk.isIncluded(in: subject) }
+    guard let cluster, isName(written, of: cluster) else { return false }
+    return parts.risk.map(risk.isIncluded) ?? true
+  }
+
+  /// Splits a subject into the text for its risk and the name of its cluster. Either may be missing.
+  static func parts(of subject: String) -> (risk: String?, cluster: String?) {
+    guard let key = subject.rangeOfSubstring(clusterKey) else { return (subject, nil) }
+    let risk = String(subject[..<key.lowerBound])
+    return (Risk.subjectWords(in: risk).isEmpty ? nil : risk, String(subject[key.upperBound...]))
+  }
+
+  /// Returns whether the text after `cluster=` names a cluster. It may omit the path that tells clusters
+  /// with the same name apart, because that depends on the other inputs of a run.
+  package static func isName(_ written: String, of cluster: ClusterName) -> Bool {
+    [cluster.own, cluster.text].contains {
+      Risk.subjectWords(in: $0) == Risk.subjectWords(in: written)
     }
-
-    let written = Risk.subjectWords(in: String(subject[key.upperBound...]))
-    let names = cluster.map { [$0.own, $0.text] } ?? []
-    guard names.contains(where: { Risk.subjectWords(in: $0) == written }) else { return false }
-
-    let rest = String(subject[..<key.lowerBound])
-    return Risk.subjectWords(in: rest).isEmpty || risk.isIncluded(in: rest)
   }
 }

@@ -1,0 +1,79 @@
+import ClusterModel
+import Discovery
+import Fixing
+import Foundation
+import HaplanKit
+import Reporting
+import Rules
+import Testing
+
+/// Files in a temporary directory, on which `check` and the command that it recommends can run.
+final class AdvisedFiles {
+  private let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
+
+  init(_ files: [String: String]) throws {
+    for (name, text) in files { try write(text, to: name) }
+  }
+
+  convenience init(_ text: String) throws { try self.init(["c.yaml": text]) }
+
+  deinit { try? FileManager.default.removeItem(at: directory) }
+
+  func path(of name: String) -> String { directory.appending(path: name).path }
+
+  func write(_ text: String, to name: String) throws {
+    let file = directory.appending(path: name)
+    try FileManager.default.createDirectory(
+      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+    try Data(text.utf8).write(to: file)
+  }
+
+  /// The contents of `c.yaml`.
+  var text: String {
+    get throws { try String(contentsOfFile: path(of: "c.yaml"), encoding: .utf8) }
+  }
+
+  private var options: Options {
+    var options = Options()
+    options.paths = [directory.path]
+    options.jobs = 1
+    return options.withConfiguredBaseline
+  }
+
+  /// The report of `check`, with its recommendation.
+  var check: CheckReport {
+    let options = options
+    let list = Reading.gather(options)
+    let reading = Reading.read(list, options: options)
+    return FixAdvice(list, reading: reading, options: options)
+      .added(to: Checking.report(of: reading, options: options))
+  }
+
+  /// The errors and warnings of `check`.
+  var faults: [Finding] {
+    Checking.report(of: Reading.read(options), options: options, detail: .findings).findings
+      .filter { $0.severity > .note }
+  }
+
+  /// The spec of each cluster, by name.
+  var specs: [String: String] {
+    Dictionary(
+      uniqueKeysWithValues: Reading.read(options).clusters.map { ($0.name, SpecBuilder($0).yaml) })
+  }
+
+  /// Runs the command that `check` recommends, if there is one, and returns its name.
+  @discardableResult func followAdvice() -> String? {
+    guard let arguments = check.fixCommand?.command.arguments else { return nil }
+    let isUnsafe = arguments.contains("--unsafe-fixes")
+    run(
+      arguments[0] == "check" ? .fix(unsafe: isUnsafe) : .improve(surviving: [], unsafe: isUnsafe))
+    return arguments[0]
+  }
+
+  @discardableResult func run(_ action: Fixer.Action) -> FixResult {
+    let list = Reading.gather(options)
+    let result = Fixer.fix(list, options: options, way: action) { _ in nil }
+    #expect(FixedFiles.write(result.changes, of: list, except: nil).isEmpty)
+    return result
+  }
+}
