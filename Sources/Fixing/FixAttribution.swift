@@ -33,6 +33,7 @@ package struct FixAttribution {
       assignPrerequisites(to: resolved, in: cluster.cluster)
     }
 
+    assignSharedFixes(toFindingsNotIn: remaining)
     for entry in uncovered { assign(uncovered: entry) }
     // If the run does something other than the rule's own fix, the help must describe the run.
     for index in findings.indices where findings[index].followsPlan {
@@ -72,13 +73,33 @@ package struct FixAttribution {
     let shares = ChangeAttribution.shares(
       of: edit.option, in: edit.improvement, for: resolved.map { findings[$0] }, like: view)
 
+    // Only one finding mentions this guess.
+    var supposition: String? =
+      edit.change.madeUp.contains(.stackedEtcd)
+      ? "the input does not say where etcd runs, so the fix assumes stacked etcd for you to confirm"
+      : nil
     let removed = edit.option.changes.filter { $0.action == "remove" }.compactMap(\.machine?.name)
     for (index, share) in zip(resolved, shares) where !share.steps.isEmpty {
       appendSteps(share.steps, toFixAt: index)
-      findings[index].guess = share.guess
+      findings[index].guess = share.guess ?? supposition
+      if share.guess == nil { supposition = nil }
       findings[index].mentionRemoval(of: removed)
       if edit.option.cluster.etcd.voters.count > original.etcd.voters.count {
         findings[index].mentionGrowth(ofEtcdTo: edit.option.cluster.etcd.voters.count)
+      }
+    }
+  }
+
+  /// Gives the one fix for an inherited fault to the findings of the other clusters that it resolves.
+  private mutating func assignSharedFixes(toFindingsNotIn remaining: Set<Finding.Identity>) {
+    let planned = Dictionary(grouping: findings.filter { $0.plannedFix != nil }, by: \.span)
+    for (index, finding) in findings.enumerated()
+    where finding.plannedFix == nil && !remaining.contains(identities[index]) {
+      let twin = planned[finding.span]?.first {
+        $0.rule == finding.rule && $0.cluster != finding.cluster
+      }
+      findings[index].plannedFix = twin.flatMap {
+        $0.followsPlan ? $0.plannedFix : finding.fixes.first
       }
     }
   }

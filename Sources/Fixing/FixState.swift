@@ -42,10 +42,20 @@ struct FixState {
   func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
 
   func applying(_ edits: EditSet) -> FixState {
+    FixState(list, options: options, texts: texts(after: edits))
+  }
+
+  /// Reads the inputs with more edits, without checking them.
+  func reading(after edits: EditSet) -> Reading {
+    let texts = texts(after: edits)
+    return Reading.read(list.with(texts), options: options, texts: texts)
+  }
+
+  private func texts(after edits: EditSet) -> [String: [UInt8]] {
     var texts = texts
     for path in edits.byPath.keys {
       texts[path] = edits.apply(to: texts[path] ?? files[path]?.bytes ?? [], path: path)
     }
-    return FixState(list, options: options, texts: texts)
+    return texts
   }
 }

@@ -105,16 +105,27 @@ package struct Fixer {
 
   /// Step 3: writes as much of each plan as its file can express.
   private mutating func write(_ plans: [TopologyPlan]) {
-    var written = writeBatch(of: plans)
+    var plans = plans
+    for _ in 0...Self.maxRounds {
+      let written = writeBatch(of: plans)
 
-    // If only the first stage of a plan was written, a later one may have become possible. Writing it
-    // now leaves nothing for a second run.
-    for _ in 0..<Self.maxRounds {
+      // Finishing the other plans now leaves nothing for a second run. A later stage of a plan may have
+      // become possible, and clusters that edit the same inherited text cannot be in one batch.
       let isPartial = written.contains { $0.test == .progress }
-      guard isPartial else { return }
+      guard isPartial || hasWaitingPlan(among: plans, besides: written) else { return }
+      plans = searchForPlans()
+    }
+  }
 
-      let remainingPlans = searchForPlans()
-      written = writeBatch(of: remainingPlans)
+  /// Returns whether a plan that can be written was left out of a batch.
+  private func hasWaitingPlan(among plans: [TopologyPlan], besides written: [TopologyEdit]) -> Bool
+  {
+    if written.isEmpty { return false }
+    let done = Set(written.map(\.change.cluster))
+    return plans.contains { plan in
+      !done.contains(plan.entry.name)
+        && plan.firstProposal { !isolator.hasRejected($0) && reasonToRefuse($0.edits) == nil }
+          != nil
     }
   }
 

@@ -100,10 +100,15 @@ struct HarmIsolator {
   private func conflicts(
     causedBy batch: [Proposal], edits: EditSet, before: FixState, after: FixState
   ) -> [FixConflict] {
-    let sideEffects = SideEffects(before: before, after: after, edits: edits)
-    var conflicts = sideEffects.conflicts(in: batch) { state in
+    func topologyProposals(in state: FixState) -> [Proposal] {
       way.topologyPlans(in: state).compactMap(\.bestProposal)
     }
+
+    var conflicts = BystanderGuard.conflicts(in: batch, before: before, after: after) {
+      topologyProposals(in: before)
+    }
+    conflicts += SideEffects(before: before, after: after, edits: edits)
+      .conflicts(in: batch, topologyProposals: topologyProposals)
     conflicts += FixConflict.all(before: before, after: after, edits: edits, batch: batch)
 
     // A suppression comment must not change the meaning of its file.

@@ -30,7 +30,10 @@ package struct ImprovedSpec {
       return (SpecBuilder(entry.assessment.cluster).yaml, [])
     }
 
-    let madeUp = improvement.madeUpHosts(of: best) + improvement.madeUpValues(of: best)
+    let isStacked = best.cluster.placement(of: best.cluster.etcd) == .stacked
+    let madeUp =
+      improvement.madeUpHosts(of: best) + improvement.madeUpValues(of: best)
+      + (isStacked ? entry.assessment.cluster.suppositions : [])
     var builder = SpecBuilder(best.cluster)
     builder.madeUp += madeUp
 

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
 internal import Syntax
 
 /// A change as the user reads it, such as "add the etcd member e3", and its location in the file.
@@ -31,6 +32,19 @@ extension TopologyEdit {
   var locatedChanges: [LocatedChange] {
     improvement.stages(of: option).flatMap(locatedChanges)
       + initialClusterEdits.map { LocatedChange("update --initial-cluster", at: $0.span) }
+      + supposedTopology
+  }
+
+  /// The guess that etcd is stacked, if the edits write it.
+  private var supposedTopology: [LocatedChange] {
+    let value = MadeUpValue.stackedEtcd
+    guard change.madeUp.contains(value), let edit = edits.first(where: value.isWritten) else {
+      return []
+    }
+
+    var guess = LocatedChange("add a guessed etcd topology (stacked)", by: edit, word: value.text)
+    guess.isGuess = true
+    return [guess]
   }
 
   /// Returns the changes of one stage, which is the step of a plan that meets one goal. The planned

@@ -30,7 +30,8 @@ struct Proposal {
     purpose = .topology(edit)
     identity = Identity(
       path: path,
-      words: [edit.change.cluster, "\(edit.test.rawValue) \(edit.isRewritten)"] + edit.change.steps,
+      words: [edit.change.cluster, "\(edit.test.rawValue) \(edit.isRewritten) \(edit.isOverride)"]
+        + edit.change.steps,
       isTopology: true)
   }
 
@@ -42,6 +43,9 @@ struct Proposal {
   }
 
   var findings: [Finding] { if case .findings(let findings, _) = purpose { findings } else { [] } }
+
+  /// The name of the cluster that needs the edits; `nil` for a finding about a file.
+  var cluster: String? { topology?.change.cluster ?? findings.first?.cluster }
 
   var topology: TopologyEdit? { if case .topology(let edit) = purpose { edit } else { nil } }
 }

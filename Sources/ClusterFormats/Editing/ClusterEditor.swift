@@ -70,6 +70,20 @@ package final class ClusterEditor {
       .edits(setting: timings, on: components)
   }
 
+  /// Returns edits to the cluster's own entry that take the place of edits to its inherited flags.
+  package func edits(overridingFlags edits: [TextEdit], at anchor: Span) -> [TextEdit]? {
+    overrides(at: anchor)?.edits(replacing: edits, repeating: .changedFlags)
+  }
+
+  /// Returns edits to the cluster's own entry that take the place of edits to its inherited machines.
+  package func edits(overridingMachines edits: [TextEdit], at anchor: Span) -> [TextEdit]? {
+    overrides(at: anchor)?.edits(replacing: edits, repeating: .wholeValue)
+  }
+
+  private func overrides(at anchor: Span) -> OverrideEditing? {
+    descriptions[anchor].map { OverrideEditing($0, documents: roots, text: text) }
+  }
+
   /// Returns whether the cluster is written in the user's own keys.
   package func isDescription(at anchor: Span) -> Bool { descriptions[anchor]?.isPlainSpec == false }
 

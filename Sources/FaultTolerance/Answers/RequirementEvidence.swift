@@ -149,6 +149,8 @@ extension Assessment {
   {
     // This placeholder is only a detail of a new machine. That machine has its own mark, which decides.
     if value.text == MadeUpValue.unknown.text { return false }
+    // Unlike another placement, this one decides what the loss of a single machine does.
+    if value == .stackedEtcd { return true }
 
     let isAboutBalancers =
       value.text == MadeUpValue.vip.text || value.placedMachines == .loadBalancers

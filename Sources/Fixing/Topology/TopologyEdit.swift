@@ -21,6 +21,8 @@ struct TopologyEdit {
   let test: Test
   /// Whether the edits write out a spec's lists of machines, instead of keeping their short forms.
   let isRewritten: Bool
+  /// Whether the edits override inherited machines in the cluster's own entry.
+  let isOverride: Bool
   let improvement: Improvement
   let option: Improvement.Option
   /// The inputs that the edits and the improvement refer to.
@@ -29,6 +31,10 @@ struct TopologyEdit {
   /// Returns whether the cluster that is read from the edited file passes the test. A startup failure
   /// without a fix does not count against it.
   func isAchieved(in cluster: Cluster) -> Bool {
+    // Every key that was read before must still be read.
+    let unreadCount = improvement.original.stated.unreadKeys.count
+    guard cluster.stated.unreadKeys.count <= unreadCount else { return false }
+
     let names = improvement.original.statedMachineNames
     // A reader may find the load balancers only once there are several nodes behind them.
     let compared = option.cluster.balancers.isEmpty ? cluster.with(balancers: []) : cluster

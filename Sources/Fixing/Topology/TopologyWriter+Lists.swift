@@ -34,6 +34,11 @@ extension TopologyWriter {
     return members.filter { existing.contains($0.name) }.map(machineName).uniqued
   }
 
+  /// The hosts in the new `--etcd-servers` lists that are built from generated names.
+  var madeUpMemberHosts: [MadeUpValue] {
+    option.cluster.apiServers.filter(\.listsNewMember).flatMap { listWriter(for: $0).madeUpHosts }
+  }
+
   func machineName(of member: Member) -> String {
     member.node.map { option.cluster.nodes[$0].name } ?? member.name
   }

@@ -21,20 +21,24 @@ extension TopologyWriter {
     return MadeUpValue.addresses(index + 1, besides: documentBytes).dropFirst(index).first
   }
 
-  /// The placeholders for the addresses of existing members.
+  /// The placeholders for the addresses and host names of the members that the input only counts.
   var madeUpMemberAddresses: [MadeUpValue] {
     membersWithoutAddress.compactMap(madeUpAddress).map(MadeUpValue.init(address:))
+      + madeUpMemberHosts.uniqued
   }
 
   /// Returns the edits with their made-up values marked, and the change that names those values. The
-  /// mark is a comment, or a prefix where comments are impossible, as in JSON.
-  func marking(_ edits: [TextEdit]) -> (edits: [TextEdit], change: FixResult.TopologyChange) {
+  /// mark is a comment, or a prefix where comments are impossible, as in JSON. The result is `nil` if a
+  /// guess can have neither.
+  func marking(_ edits: [TextEdit]) -> (edits: [TextEdit], change: FixResult.TopologyChange)? {
     let marking = MadeUpMarking(file)
     var change = describeChange(madeBy: edits)
     if marking.canComment(edits, on: change.madeUp) {
       let values = change.madeUp + reusedPlaceholders
       return (marking.commenting(edits, on: values, placed: firstPlacementOffsets), change)
     }
+
+    if change.madeUp.contains(.stackedEtcd) { return nil }
 
     // The VIP is recognized as a placeholder without a prefix.
     let vips = change.madeUp.filter { $0 == .vip }
@@ -55,7 +59,8 @@ extension TopologyWriter {
 
     var change = change
     change.followUps = followUps
-    change.madeUp = (hosts + improvement.madeUpValues(of: option) + [.unknown]).filter(isWritten)
+    let others = improvement.madeUpValues(of: option) + cluster.suppositions + [.unknown]
+    change.madeUp = (hosts + others).filter(isWritten)
     change.newNames = addedMachines.map(\.name).filter { name in
       // The name is wrapped only to search the edits for it.
       isWritten(MadeUpValue(name, replaceWith: ""))
@@ -115,5 +120,12 @@ extension TopologyWriter {
       offsets[kind] = min(offsets[kind] ?? .max, Int(machine.span?.start ?? 0))
     }
     return offsets
+  }
+}
+
+extension Cluster {
+  /// The facts that `improve` has to suppose before it can plan any change.
+  var suppositions: [MadeUpValue] {
+    hasSupposed && isControlPlaneComplete && etcd.topology?.value != .stacked ? [.stackedEtcd] : []
   }
 }

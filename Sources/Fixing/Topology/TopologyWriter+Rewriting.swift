@@ -25,8 +25,11 @@ extension TopologyWriter {
   private func rewritingEdits(omitting keys: [String]) -> [TextEdit]? {
     if editor.isDescription(at: document.anchor) { return nil }
 
+    // Of a supposed etcd, only the topology is written, so that the user has one line to confirm.
+    let isEtcdSupposed = !cluster.suppositions.isEmpty && cluster.etcd.members.isEmpty
+    let omitted = keys + (isEtcdSupposed ? ["members", "etcdEndpoints", "seen"] : [])
     func spec(of version: Cluster) -> JSONValue {
-      keys.reduce(generatedSpec(of: version)) { $0.removing(key: $1) }
+      omitted.reduce(generatedSpec(of: version)) { $0.removing(key: $1) }
     }
     let edits = editor.edits(
       from: spec(of: cluster), to: spec(of: resultWithOriginalLists),

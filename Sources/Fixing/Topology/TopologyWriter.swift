@@ -32,26 +32,16 @@ struct TopologyWriter {
     guard option.changes.allSatisfy(isAboutDocument) else { return [] }
 
     let minimumTest: TopologyEdit.Test = isWhole ? .goals : .progress
-    guard document.isSpec else {
-      guard let edit = edit(from: inventoryEdits, test: minimumTest) else { return [] }
-      return [edit]
-    }
+    guard document.isSpec else { return candidates(from: inventoryEdits, test: minimumTest) }
 
     let inPlace = inPlaceEdits
     let rewritten = rewritingEdits
-    var candidates: [TopologyEdit] = []
+    var all: [TopologyEdit] = []
     // An edit in place is preferred to a rewrite only if it gives exactly the planned cluster.
-    if isWhole, rewritten != nil, let exact = edit(from: inPlace, test: .outline) {
-      candidates.append(exact)
-    }
-    if isWhole, let mixed = edit(from: editsKeepingCounts, test: .outline, isRewritten: true) {
-      candidates.append(mixed)
-    }
-    if let rewrite = edit(from: rewritten, test: minimumTest, isRewritten: true) {
-      candidates.append(rewrite)
-    }
-    if let fallback = edit(from: inPlace, test: minimumTest) { candidates.append(fallback) }
-    return candidates
+    if isWhole, rewritten != nil { all += candidates(from: inPlace, test: .outline) }
+    if isWhole { all += candidates(from: editsKeepingCounts, test: .outline, isRewritten: true) }
+    all += candidates(from: rewritten, test: minimumTest, isRewritten: true)
+    return all + candidates(from: inPlace, test: minimumTest)
   }
 
   /// Returns whether the document states the facts that a change is about.
@@ -80,21 +70,32 @@ struct TopologyWriter {
       || cluster.balancers.allSatisfy { document.states($0.span) }
   }
 
-  /// Completes the edits to the machines: updates `--initial-cluster`, and marks the made-up values.
-  /// Returns `nil` if there are no edits, if one is outside the document, or if two overlap.
-  private func edit(from edits: [TextEdit]?, test: TopologyEdit.Test, isRewritten: Bool = false)
-    -> TopologyEdit?
+  /// Completes the edits to the machines: updates `--initial-cluster`, and marks the made-up values. Edits
+  /// to inherited text have a second form, in the cluster's own entry. The result is empty if there are no
+  /// edits, if one is outside the document, or if two overlap.
+  private func candidates(
+    from edits: [TextEdit]?, test: TopologyEdit.Test, isRewritten: Bool = false
+  )
+    -> [TopologyEdit]
   {
     guard let machineEdits = edits?.uniqued, !machineEdits.isEmpty,
-      machineEdits.allSatisfy({ document.states($0.span) }),
-      let allEdits = updatingInitialCluster(machineEdits).innermostFirst.withoutOverlap
-    else { return nil }
+      machineEdits.allSatisfy({ document.states($0.span) })
+    else { return [] }
 
-    let marked = marking(allEdits)
-    return TopologyEdit(
-      change: marked.change, edits: marked.edits,
-      initialClusterEdits: initialClusterEdits(besides: machineEdits),
-      test: test, isRewritten: isRewritten, improvement: improvement, option: option, files: files)
+    func candidate(_ edits: [TextEdit]?, isOverride: Bool) -> TopologyEdit? {
+      guard let marked = edits?.innermostFirst.withoutOverlap.flatMap(marking) else { return nil }
+      return TopologyEdit(
+        change: marked.change, edits: marked.edits,
+        initialClusterEdits: initialClusterEdits(besides: machineEdits), test: test,
+        isRewritten: isRewritten, isOverride: isOverride, improvement: improvement, option: option,
+        files: files)
+    }
+
+    let allEdits = updatingInitialCluster(machineEdits).innermostFirst
+    let overrides =
+      document.isSpec ? editor.edits(overridingMachines: allEdits, at: document.anchor) : nil
+    return [candidate(allEdits, isOverride: false), candidate(overrides, isOverride: true)]
+      .compactMap(\.self)
   }
 
   var addedMachines: [TopologyChange.Machine] {

@@ -128,13 +128,11 @@ extension ReadResult {
       let vips =
         spans.isEmpty || !file.looksLikeJSON
         ? [] : spans.uniqued.map { (value: vip, range: $0.range) }
-      for (value, range) in MadeUpValue.all(in: file.bytes) + vips {
-        let owner = parts.lastIndex { $0.anchor.start <= range.lowerBound } ?? 0
-        parts[owner].stated.marks.append(
-          TextMark(
-            kind: .madeUp(value), span: file.span(range), text: value.text,
-            isInUnitOrManifest: false))
+      let marks = (MadeUpValue.all(in: file.bytes) + vips).map { value, range in
+        TextMark(
+          kind: .madeUp(value), span: file.span(range), text: value.text, isInUnitOrManifest: false)
       }
+      addToUsers(marks, mayBeShared: format == .haplan && parts.count > 1)
     }
     let ranges = MarkedPlaceholder.ranges(in: file.bytes)
     guard !ranges.isEmpty else { return }
@@ -146,5 +144,32 @@ extension ReadResult {
         kind: .placeholder, span: file.span(range), text: file.text(range),
         isInUnitOrManifest: false)
     }
+  }
+
+  /// Gives each mark to the clusters that use its value, which they may inherit. If none does, the mark
+  /// goes to the cluster that starts nearest above it.
+  private mutating func addToUsers(_ marks: [TextMark], mayBeShared: Bool) {
+    let spans = mayBeShared && !marks.isEmpty ? parts.map(\.editableSpans) : []
+    for mark in marks {
+      let users = spans.indices.filter { spans[$0].contains(where: mark.span.overlaps) }
+      let nearest = parts.lastIndex { $0.anchor.start <= mark.span.start } ?? 0
+      for index in users.isEmpty ? [nearest] : users { parts[index].stated.marks.append(mark) }
+    }
+  }
+}
+
+extension ClusterFragment {
+  /// The locations of the machines and the other values in which a fix may have made something up.
+  fileprivate var editableSpans: [Span] {
+    let machines = nodes.map(\.span) + members.map(\.span) + balancers.map(\.span)
+    let domains =
+      nodes.flatMap(\.domains) + members.flatMap(\.domains) + balancers.flatMap(\.domains)
+
+    var addresses = nodes.flatMap(\.addresses) + members.flatMap { $0.clientURLs + $0.peerURLs }
+    addresses += balancers.flatMap { [$0.address, $0.vip].compactMap(\.self) }
+    addresses += balancers.flatMap { $0.backends?.value.map(\.text) ?? [] }
+
+    let flags = flagSets.flatMap(\.flags).map(\.entrySpan)
+    return machines + domains.map(\.span) + addresses.map(\.span) + flags
   }
 }

@@ -8,8 +8,6 @@ package struct Description {
   package let root: DataNode
   /// The entries that the description must account for, including those that it inherits.
   var entries: [DescriptionReader.Entry] = []
-  /// The values that other clusters of the file inherit too.
-  var sharedValueSpans: [Span] = []
   /// The keys that the spec's reader handles.
   var spec = SpecKeys()
   /// The document's `apiVersion`, or an empty string.

@@ -83,10 +83,14 @@ package struct DescriptionFinder {
   }
 
   /// Returns whether a key is for shared settings: `defaults`, or a YAML template such as `x-base`.
-  private static func holdsDefaults(_ key: DataNode?) -> Bool {
-    guard let name = key?.text.inLowercase else { return false }
-    return ["default", "defaults", "common", "global", "shared"].contains(name)
-      || ["x-", "_", "."].contains(where: name.hasPrefix)
+  static func holdsDefaults(_ key: DataNode?) -> Bool {
+    guard let key else { return false }
+    return namesDefaults(key) || ["x-", "_", "."].contains(where: key.text.inLowercase.hasPrefix)
+  }
+
+  /// Returns whether a key is `defaults` or a synonym, whose settings every cluster inherits.
+  static func namesDefaults(_ key: DataNode) -> Bool {
+    ["default", "defaults", "common", "global", "shared"].contains(key.text.inLowercase)
   }
 
   /// Returns whether an entry such as `shared`, which usually holds defaults, is a cluster: it has nodes,
@@ -268,9 +272,7 @@ package struct DescriptionFinder {
       var cluster = Description.read(
         mapping, inheritsStatements: inherited?.hasStatements == true, in: input)
       if let name = name?.located { cluster.names.append(name) }
-      guard let inherited else { return cluster }
-      cluster.inherit(inherited)
-      if candidates.count > 1 { cluster.sharedValueSpans = inherited.entries.map(\.value.span) }
+      if let inherited { cluster.inherit(inherited) }
       return cluster
     }
   }

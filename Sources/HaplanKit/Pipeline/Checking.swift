@@ -37,6 +37,7 @@ package enum Checking {
       to: &findings, of: reading, settings: settings,
       profiles: profilesByFile(of: clusters, templates: templates, in: reading),
       singleDomainFiles: Set(clusters.filter(\.acceptsSingleDomain).flatMap(\.cluster.files)))
+    SharedFlagFixes.confine(&findings, of: reading)
 
     var summaries = clusters.compactMap(\.report)
     let unattachedTemplates = attachUncheckedTemplates(of: reading, to: &summaries)

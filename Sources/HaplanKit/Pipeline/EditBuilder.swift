@@ -13,7 +13,19 @@ struct EditBuilder {
   private let configs = LoadBalancerConfigCache()
 
   /// Returns the edits for a fix in order, or none if the format cannot express one of its changes.
-  func edits(of fix: Fix) -> [TextEdit] {
+  func edits(of fix: Fix) -> [TextEdit] { marked(unmarkedEdits(of: fix), madeUp: fix.madeUp) }
+
+  /// Returns the edits that write a fix to inherited flags into the cluster's own entry at `anchor`, or
+  /// none if that entry cannot override them.
+  func overridingEdits(of fix: Fix, at anchor: Span) -> [TextEdit] {
+    guard let file = files[anchor.file] else { return [] }
+
+    let inPlace = unmarkedEdits(of: fix)
+    let edits = editors.edits(of: file) { $0.edits(overridingFlags: inPlace, at: anchor) }
+    return marked(edits?.withoutOverlap ?? [], madeUp: fix.madeUp)
+  }
+
+  private func unmarkedEdits(of fix: Fix) -> [TextEdit] {
     var edits: [TextEdit] = []
     var removals: [Int: Set<String>] = [:]
     var made: Set<[TextEdit]> = []
@@ -34,7 +46,7 @@ struct EditBuilder {
     }
     // Offsets in a filtered dump or a rendered template do not apply to the original file.
     if edits.contains(where: { files[$0.span.file]?.isVerbatim == false }) { return [] }
-    return marked(edits.withoutOverlap ?? [], madeUp: fix.madeUp)
+    return edits.withoutOverlap ?? []
   }
 
   /// Returns the edits with a mark on each address or DNS name that they make up, or copy from a

@@ -80,6 +80,8 @@ package struct Finding: Sendable {
     package var edits: [TextEdit]
     /// The flags that the edits set, other than lists.
     package var values: [FlagValue] = []
+    /// The rule's fix that the edits carry out.
+    package var origin: Fix?
 
     /// The steps as one imperative.
     package var title: String { ImprovementWording.joined(steps) }

@@ -165,6 +165,7 @@ package enum RuleEngine {
       let textEdits = edits(fix)
       guard !textEdits.isEmpty || fix.safety == .suggestion else { return nil }
       var result = Finding.FixEdits(title: fix.title, safety: fix.safety, edits: textEdits)
+      result.origin = fix
       for case .setFlag(let index, let name, let value) in fix.changes where !value.contains(",") {
         let set = cluster.flagSets[index]
         result.values.append(

@@ -25,6 +25,9 @@ public struct MadeUpValue: Hashable, Sendable {
   public static let vip = MadeUpValue("192.0.2.10", replaceWith: "your VIP")
   /// A value of a new machine that only the user knows, such as its MAC address.
   public static let unknown = MadeUpValue("TODO", replaceWith: "the real value")
+  /// The topology that is supposed for a file that does not say where etcd runs.
+  public static let stackedEtcd = MadeUpValue(
+    text: "stacked", wanted: "the real etcd topology", placedMachines: .etcd)
   /// The start of a name that is its own mark, in a format without comments.
   public static let prefix = "replace-this-"
   private static let network = "192.0.2."
@@ -34,10 +37,14 @@ public struct MadeUpValue: Hashable, Sendable {
   /// Bounds the work on a very long line.
   private static let maxPerLine = 100
 
-  public init(_ text: String, replaceWith wanted: String) {
+  private init(text: String, wanted: String, placedMachines: Machines?) {
     self.text = text
     self.wanted = wanted
-    placedMachines = nil
+    self.placedMachines = placedMachines
+  }
+
+  public init(_ text: String, replaceWith wanted: String) {
+    self.init(text: text, wanted: wanted, placedMachines: nil)
   }
 
   /// Creates the name of a new machine that has no address.
@@ -53,9 +60,8 @@ public struct MadeUpValue: Hashable, Sendable {
 
   /// Creates the guess that machines are in a failure domain.
   public init(_ domain: String, placing machines: Machines) {
-    text = domain
-    wanted = "the real location of the \(machines.noun)"
-    placedMachines = machines
+    self.init(
+      text: domain, wanted: "the real location of the \(machines.noun)", placedMachines: machines)
   }
 
   /// Returns addresses that a text does not have yet. They are reserved for documentation, because the
@@ -69,7 +75,8 @@ public struct MadeUpValue: Hashable, Sendable {
 
   /// The value's part of its comment.
   public var note: String {
-    placedMachines.map { "where the \($0.noun) are" } ?? text + Self.separator + wanted
+    if self == .stackedEtcd { return "where etcd runs" }
+    return placedMachines.map { "where the \($0.noun) are" } ?? text + Self.separator + wanted
   }
 
   /// The note in a sentence, where a name of one letter needs quotes.
@@ -114,11 +121,11 @@ public struct MadeUpValue: Hashable, Sendable {
   /// count, because users write `# confirm:` comments of their own.
   private static func placements(in bytes: [UInt8]) -> [(value: MadeUpValue, range: Range<Int>)] {
     guard ByteSearch.contains("# confirm: where", in: bytes) else { return [] }
+    let guesses = Machines.allCases.map { MadeUpValue("", placing: $0) } + [.stackedEtcd]
     return bytes.split(separator: UInt8(ascii: "\n")).flatMap { line in
       let end = line.rangeOfSubstring(" #")?.lowerBound ?? line.endIndex
       let code = line[..<end].drop { $0.isBlank || $0 == UInt8(ascii: "-") }
-      return Machines.allCases.compactMap { machines -> (MadeUpValue, Range<Int>)? in
-        let value = MadeUpValue("", placing: machines)
+      return guesses.compactMap { value -> (MadeUpValue, Range<Int>)? in
         guard code.first != UInt8(ascii: "#"), let last = code.lastIndex(where: { !$0.isBlank }),
           line[end...].rangeOfSubstring(confirmationMarker + value.note) != nil
         else { return nil }

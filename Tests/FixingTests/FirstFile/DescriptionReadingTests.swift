@@ -130,11 +130,8 @@ import Testing
     #expect(!String(decoding: Converting(file.reading).yaml, as: UTF8.self).contains("ter2"))
   }
 
-  @Test(arguments: [
-    "masters: [m1, m2, m3, {name: m4, standby: true}]\netcd: stacked\n",
-    "defaults: {masters: 4, etcd: stacked}\nclusters: [{name: a}, {name: b}]\n",
-  ])
-  func `machines that are in doubt or inherited are not edited`(text: String) {
+  @Test func `machines that are in doubt are not edited`() {
+    let text = "masters: [m1, m2, m3, {name: m4, standby: true}]\netcd: stacked\n"
     #expect(TypedFile(text).improved.text == text)
   }
 }

@@ -57,7 +57,7 @@ package struct DescriptionEditing {
     for container in others.map(\.origin.container.resolved.index).uniqued {
       parts.append(edits(others.filter { $0.origin.container.resolved.index == container }))
     }
-    return unlessInherited((parts + [newGroupEdits(opening), spreadEdits(changes)]).allJoined)
+    return (parts + [newGroupEdits(opening), spreadEdits(changes)]).allJoined
   }
 
   /// Returns the edits that point the endpoint at `host`, and that add it as a VIP if it is new.
@@ -70,18 +70,18 @@ package struct DescriptionEditing {
       }
       return [TextEdit(endpoint.span, written.replacing(old, with: host, maxReplacements: 1))]
     }
-    guard isNewVIP else { return unlessInherited(endpoints.allJoined) }
+    guard isNewVIP else { return endpoints.allJoined }
     let vip = (key: "vip", value: text.scalar(host))
     let kind = (key: "type", value: text.scalar(LoadBalancer.Kind.kubeVIP.rawValue))
     let entry = needsBalancer ? (key: "loadBalancer", value: text.mapping([kind, vip])) : vip
-    // A VIP takes the place of the load balancer's address, which would not be read beside it.
+    // A VIP takes the place of the load balancer's IP address, which would not be read beside it.
     if let address = description.balancer.address, let old = root.path(to: address.span).last,
-      description.balancer.host == nil,
+      singleBalancerHost == nil, description.balancer.sharedDNSName == nil,
       old.parent == balancerSettings?.resolved
     {
       let value = text.scalar(HostPort(host: host, port: HostPort.parse(old.value.text)?.port).text)
       let replacement = TextEdit(old.span, "\(text.scalar(vip.key, like: old.key)): \(value)")
-      return unlessInherited((endpoints + [[replacement]]).allJoined)
+      return (endpoints + [[replacement]]).allJoined
     }
 
     let neighbor = (cluster.endpoint ?? description.balancer.address).flatMap {
@@ -89,7 +89,7 @@ package struct DescriptionEditing {
     }
     let beside = neighbor?.key == nil ? nil : neighbor?.parent
     let holder = balancerSettings ?? beside ?? wrapper ?? root
-    return unlessInherited((endpoints + [text.addition(of: [entry], to: holder)]).allJoined)
+    return (endpoints + [text.addition(of: [entry], to: holder)]).allJoined
   }
 
   /// The mapping under the only top-level key, such as `cluster`, if it lists the load balancers.
@@ -111,16 +111,6 @@ package struct DescriptionEditing {
       parent.key.flatMap({ KeyTerms($0.text) })?.subject == .loadBalancer
     else { return nil }
     return parent.value.kind == .mapping ? parent.value : nil
-  }
-
-  /// An edit to an inherited key would change the other clusters too.
-  private func unlessInherited(_ edits: [TextEdit]?) -> [TextEdit]? {
-    let isInherited = edits?.contains { edit in
-      cluster.description.sharedValueSpans.contains {
-        $0.start <= edit.span.start && edit.span.start <= $0.end + 1
-      }
-    }
-    return isInherited == true ? nil : edits
   }
 
   private func steps(for change: MachineEdit, _ role: MachineEdit.List) -> [Step]? {
