@@ -150,6 +150,7 @@ import Testing
     }
     let slowest = try #require(times.max())
     #expect(slowest <= limit)
-    #expect(slowest > limit - 2.2 * retry - 1e-6)
+    // The worst delays of the two polls cannot always coincide.
+    #expect(slowest > limit - 4.4 * retry)
   }
 }

@@ -237,11 +237,13 @@ final class ElectingComponent {
       return set.format == .haplan && set.machines == .all
         && [.argumentList, .commandLine].contains(set.style)
     }
+    // A new key imitates its neighbor, and `renew_deadline` is a better model than a bare `lease`.
+    let neighbors = [.renewDeadline, .lease, .retryPeriod].map(flag)
+
     let changes = LeaderElection.Timing.allCases.compactMap { timing in
-      change(timing, to: timings[timing])
-        ?? argumentList.map {
-          .setFlag(flagSet: $0, name: flag(timing), value: GoDuration.format(timings[timing]))
-        }
+      let value = text(of: timings[timing], for: timing)
+      return invocation.setting(flag(timing), to: value, beside: neighbors)
+        ?? argumentList.map { .setFlag(flagSet: $0, name: flag(timing), value: value) }
     }
     return changes.isEmpty ? nil : changes
   }
