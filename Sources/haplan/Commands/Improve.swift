@@ -22,6 +22,7 @@ struct Improve: ClusterCommand {
 
       EXAMPLES
         haplan improve cluster.yaml --survive '1 zone'
+        haplan improve cluster.yaml --failover 10s    shorten the lease timings
         haplan improve .                       use each cluster's requirements
         haplan improve --diff cluster.yaml     preview the changes as a patch
         haplan improve --write cluster.yaml    apply that patch

@@ -24,9 +24,11 @@ struct PlanCommand: ClusterCommand {
 
       EXAMPLES
         haplan plan --zones a,b,c --survive 2    tolerate 2 machine failures
-        haplan plan --zones a,b,c --topology external --load-balancers 2
-        haplan plan servers.csv --vip 10.0.0.5   choose a role for each server
+        haplan plan --zones a,b,c --failover 10s   choose the lease timings
+        haplan plan --zones a,b,c --topology external --vip 10.0.0.5
         haplan plan servers.yaml --emit kubeadm,kube-vip --output-dir lab
+        haplan plan --zones a,b,c --load-balancers 2
+        haplan plan servers.csv --vip 10.0.0.5   choose a role for each server
         haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml
         haplan plan --zones a,b,c              survive any 1 machine or zone
         haplan table --members 3,5             compare stacked and external etcd
