@@ -112,9 +112,12 @@ struct BystanderGuard {
   /// Returns those of the other clusters that a proposal changes which do not need that change.
   private mutating func bystanders(of proposal: Proposal, among changed: Set<String>) -> Set<String>
   {
-    guard proposal.topology != nil else {
+    guard let topology = proposal.topology else {
       return changed.subtracting(clusters(withFaultOf: proposal))
     }
+
+    // Even if they all need a VIP, two clusters cannot have the same one.
+    if topology.change.madeUp.contains(.vip) { return changed }
 
     // A plan may fix several faults. The edits that a cluster's own plan lacks must leave it as it is.
     let needed = Dictionary(neededTopologyEdits.map { ($0.change.cluster, $0.edits) }) { first, _ in

@@ -100,6 +100,16 @@ import Testing
       file.reading.clusters.filter { !$0.stated.marks.isEmpty }.map(\.name).sorted() == ["a", "b"])
   }
 
+  @Test func `clusters that inherit a single load balancer each get their own VIP`() {
+    let defaults = "defaults:\n  etcd: stacked\n  load_balancer: {type: haproxy, count: 1}\n"
+    let clusters = "clusters:\n  north:\n    masters: 3\n  south:\n    masters: 5\n"
+    let file = TypedFile(defaults + clusters).improved
+
+    #expect(file.text.hasPrefix(defaults + "clusters:"))
+    #expect(file.reading.clusters.map(\.balancers.count) == [2, 2])
+    #expect(Set(file.reading.clusters.flatMap(\.balancers).compactMap(\.vip?.span)).count == 2)
+  }
+
   @Test func `a count that a sound cluster needs is overridden`() {
     let text =
       "prod: &base\n  masters: 2\n  etcd: {mode: external, count: 3}\nstaging:\n  <<: *base\n  etcd: stacked\n"
