@@ -7,7 +7,7 @@ struct DesignOptions: ParsableArguments {
   /// The most columns that a reviewer can still compare.
   private static let maxDesigns = 12
   /// Far more machines than any control plane has in one role.
-  private static let maxMachines = 99
+  static let maxMachines = 99
 
   @Option(
     help: """

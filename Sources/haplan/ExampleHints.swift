@@ -93,14 +93,23 @@ struct ExampleHints {
     return Self.ranked(Self.examples(of: command)) { longOptions.count(where: $0.uses) }
   }
 
-  /// Returns the command's examples that mention unknown options, or else one of a command that has them.
+  /// Returns the command's examples that best match the options, and then the best one of any command,
+  /// which may have the options that this one lacks.
   private func examples(forOptions unknown: [String]) -> [CommandExample] {
     let search = SearchWords(unknown)
-    let own = Self.ranked(Self.examples(of: command)) { search.matches(in: $0.text) }
-    if !own.isEmpty { return Array(own.prefix(Self.matchLimit)) }
+    func score(_ example: CommandExample) -> Int {
+      let mentions = search.matches(in: example.text)
+      return mentions == 0 ? 0 : mentions + options.count(where: example.uses)
+    }
 
+    let own = Self.ranked(Self.examples(of: command), by: score)
     let all = Haplan.configuration.subcommands.flatMap(Self.examples(of:))
-    return Array(Self.ranked(all) { unknown.count(where: $0.uses) }.prefix(1))
+    let withUnknownOption = all.filter { unknown.contains(where: $0.uses) }
+    let elsewhere = Self.ranked(withUnknownOption, by: score).prefix(1)
+
+    // An example with exactly these options beats one that only has a similar word.
+    let best = Self.ranked(Array(own.prefix(Self.matchLimit)) + elsewhere, by: score)
+    return own.isEmpty ? best + ownExamplesWithSameOptions.prefix(1) : best
   }
 
   /// Returns the examples of any command or topic that mention the words, followed by the main ones.
@@ -115,16 +124,22 @@ struct ExampleHints {
       summaries[first] = command.configuration.abstract
     }
 
-    // The name counts more than the other words, and the example more than the summary. A path says
-    // nothing about the user's intent.
-    let searches = [[name], words].map {
-      SearchWords($0.filter { !$0.contains { "./".contains($0) } })
+    // An example counts more than a summary. A path says nothing about the user's intent.
+    func ranked(for words: [String]) -> [CommandExample] {
+      let search = SearchWords(words.filter { !$0.contains { "./".contains($0) } })
+      return Self.ranked(topics + commands.flatMap(Self.examples(of:))) { example in
+        [example.text, "\(example.text) \(summaries[example] ?? "")"].map(search.matches).reduce(
+          0, +)
+      }
     }
-    let found = Self.ranked(topics + commands.flatMap(Self.examples(of:))) { example in
-      let texts = [example.text, "\(example.text) \(summaries[example] ?? "")"]
-      return searches.flatMap { texts.map($0.matches) }.reduce(0, +)
-    }
-    return found.prefix(Self.matchLimit) + Self.examples(of: command)
+
+    // The name alone may be the best clue, or the other words may say more about the question.
+    let byName = ranked(for: [name])
+    let byAllWords = ranked(for: words)
+    let byBoth = byAllWords.filter(byName.contains)
+    let found =
+      [byBoth.first, byName.first].compactMap(\.self) + byAllWords.prefix(Self.matchLimit)
+    return Array(found.uniqued.prefix(Self.limit - 1)) + Self.examples(of: command)
   }
 
   /// Returns the examples of a command, or those of its subcommands if it has none.

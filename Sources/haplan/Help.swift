@@ -11,14 +11,14 @@ enum Help {
   /// The options that `--help` shows, by command. A command that is missing shows its own options.
   private static let commonOptions = [
     "check":
-      "output fail-on survive failover fix unsafe-fixes diff select ignore add-ignore reason",
+      "output fail-on survive failover fix unsafe-fixes diff select ignore add-ignore",
     "improve": "output survive failover diff write control-planes",
     "diff": "output rev strict",
     "table": "output topology members zones compare summary survive assume check update",
     "report": "compare survive assume output-file",
     "what-if": "output fail maintain partition all-pairs",
     "plan":
-      "output zones survive failover topology witness vip endpoint load-balancers emit output-dir",
+      "output zones survive failover topology vip endpoint load-balancers emit output-dir",
     "migrate": "output survive dead recover tool control-planes",
     "status": "output context ssh",
     "can-drain": "output wait leave context ssh",

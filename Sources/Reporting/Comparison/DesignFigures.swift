@@ -96,7 +96,8 @@ struct DesignFigures {
       decisiveAssumptions.append("the managed load balancer stays up")
     }
     if isGenerated {
-      caveats += [Summary.Line]("Not covered", ["the load balancer in front of the API servers"])
+      caveats += [Summary.Line](
+        "Not covered", ["the load balancer, which decides the failover times that are unknown"])
     }
     if assessment.cluster.spansSites {
       caveats += [Summary.Line]("Not covered", ["latency between sites"])

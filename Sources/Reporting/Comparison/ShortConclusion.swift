@@ -2,10 +2,11 @@ internal import Syntax
 
 /// Opens a comparison of more than two designs, in at most two sentences.
 extension DesignComparison {
-  /// Names the smallest design for each tolerance. Then it gives the faults, or else the failures that
-  /// every design survives.
+  /// Names the smallest design that meets the requirements, or else the smallest for each tolerance. Then it
+  /// gives the faults, or else the failures that every design survives.
   var shortConclusion: String {
-    [smallestDesigns, faults ?? commonTolerance(of: knownColumns)].compactMap(\.self)
+    [smallestSufficientDesigns ?? smallestDesigns, faults ?? commonTolerance(of: knownColumns)]
+      .compactMap(\.self)
       .joined(separator: " ")
   }
 
@@ -29,6 +30,31 @@ extension DesignComparison {
     return counts.filter { smallest(surviving: $0) != smallest(surviving: $0 + 1) }.map {
       Lead(columns: smallest(surviving: $0), failures: "any \(Words.counted($0, row.noun))")
     }
+  }
+
+  /// The sentence with the smallest designs that meet every requirement; `nil` unless some do and all
+  /// others are known not to.
+  private var smallestSufficientDesigns: String? {
+    func columns(meeting isMet: Bool, in row: Row) -> [Int] {
+      names.indices.filter { row.figures[$0]?.meaning == .requirement(isMet: isMet) }
+    }
+
+    let requirements = rows.filter { row in
+      [true, false].contains { !columns(meeting: $0, in: row).isEmpty }
+    }
+    let failing = Set(requirements.flatMap { columns(meeting: false, in: $0) })
+    let others = names.indices.filter { !failing.contains($0) }
+    let areOthersProven = requirements.allSatisfy {
+      Set(columns(meeting: true, in: $0)).isSuperset(of: others)
+    }
+    guard !failing.isEmpty, !others.isEmpty, areOthersProven else { return nil }
+
+    let sizes = figures("machines").map { $0?.count ?? .max }
+    let least = others.map { sizes[$0] }.min()
+    let smallest = others.filter { sizes[$0] == least }
+    let predicate = smallest.count == 1 ? "design that meets" : "designs that meet"
+    return "\(subject(smallest, "is", "are")) the smallest \(predicate) the "
+      + "\(Words.noun("requirement", for: requirements.count))."
   }
 
   /// The sentence with the leads; `nil` if no design is ahead of another.

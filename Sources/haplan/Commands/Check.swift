@@ -34,6 +34,7 @@ struct Check: ClusterCommand {
         haplan check --profile prod --fail-on warning .
         haplan check --fix cluster.yaml            fix flags and settings
         haplan check --failover 10s cluster.yaml   limit the leader failover time
+        haplan table --members 3 --zones 2         check nodes without a file
         haplan check /etc/systemd/system/kube-apiserver.service
         haplan check --kubernetes-version 1.37 .   check before an upgrade
         haplan check --diff . | git apply

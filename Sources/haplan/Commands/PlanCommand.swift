@@ -27,13 +27,15 @@ struct PlanCommand: ClusterCommand {
         haplan plan --zones a,b,c --failover 10s   choose the lease timings
         haplan plan --zones a,b,c --topology external --vip 10.0.0.5
         haplan plan servers.yaml --emit kubeadm,kube-vip --output-dir lab
-        haplan plan --zones a,b,c --load-balancers 2
+        haplan plan --zones a,b,c --load-balancers 2    dedicated HAProxy or LB hosts
+        haplan plan --zones a,b,c --vip 10.0.0.5        kube-vip on the nodes
+        haplan plan --zones a,b,c --availability 99.99% --assume node=0.004
         haplan plan servers.csv --vip 10.0.0.5   choose a role for each server
         haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml
         haplan plan --zones a,b,c              survive any 1 machine or zone
         haplan table --members 3,5             compare stacked and external etcd
         haplan plan --zones a,b,c --survive zone=1,node=1 --members 9 > cluster.yaml
-        haplan plan --zones a,b --witness c --survive zone=1 -o text
+        haplan plan --zones a,b --witness c --survive zone=1   two sites, a tiebreaker
         haplan plan request.yaml -o json
         haplan plan cluster.yaml -o text       plan for the requirements in the spec
         haplan plan request.yaml --from cluster.yaml -o text    with migration steps
@@ -207,6 +209,7 @@ struct PlanCommand: ClusterCommand {
       ? Plan(asWritten: request) : Plan(request, steps: searchSteps, progress: progress.show)
     progress.end()
     if format != .text { printDiagnostics(plan) }
+    noteUnusedMembers(in: plan)
     let migrationReport = try planMigration(from: reader.existingCluster, to: plan)
 
     let directoryWriter = try emission.writer(for: plan)
@@ -225,6 +228,17 @@ struct PlanCommand: ClusterCommand {
     }
 
     if !plan.meetsEveryRequirement { throw ExitStatus.found }
+  }
+
+  /// Says that `--members` is only a maximum, if the plan has fewer.
+  private func noteUnusedMembers(in plan: Plan) {
+    guard let members, let planned = plan.cluster?.etcd.members.count, planned < members,
+      members <= DesignOptions.maxMachines, !input.quiet
+    else { return }
+
+    Output.notice(
+      "--members is a maximum, and the plan needs only \(planned); to compare both counts, run:")
+    Output.printToStandardError("  haplan table --members \(planned),\(members)\n")
   }
 
   /// Returns the steps from the `--from` cluster to the planned one, or `nil` if there are none to show.

@@ -115,6 +115,11 @@ import Testing
         + "stacked-4 does not survive every zone outage."
     ),
     (
+      "--members 3,5,7 --topology stacked --survive 2",
+      "stacked-5 is the smallest design that meets the requirement. "
+        + "stacked-3 does not meet the requirement \"survive 2 machines\"."
+    ),
+    (
       "--members 3,4 --zones 2 --survive 2",
       "stacked-3 is the smallest design that survives the loss of any 1 machine. "
         + "None survives every zone outage; none meets the requirement \"survive 2 machines\"."

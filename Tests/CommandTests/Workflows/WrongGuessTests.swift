@@ -43,9 +43,10 @@ import Testing
     "plan --tolerate 2", "plan --masters=5", "plan -n 5", "plan --members 5", "plan --members 3,5",
     "table --stacked", "table --availability", "what-if --members 3", "compare stacked external",
     "quorum 5", "design", "availability", "explain lease", "explain stacked or external",
+    "check --nodes 3 --zones 2", "plan --availability 99.99", "plan --sites 2 --witness",
   ])
   func `a design question leads to a command that needs no file`(guess: String) throws {
-    let first = try #require(try suggestions(for: guess).first { !$0.contains(".") })
+    let first = try #require(try suggestions(for: guess).first { !$0.contains(/\.[a-z]|\/| \.$/) })
     let result = try directory.haplan(String(first.dropFirst("haplan".count)))
     #expect(result.status == 0 && !result.stdout.isEmpty, "\(first): \(result)")
   }
@@ -74,6 +75,15 @@ import Testing
   @Test(arguments: [("--survve 2", true), ("--lease 10s", false)])
   func `only a typo gets another option's name`(guess: String, isTypo: Bool) throws {
     #expect(try directory.haplan("plan \(guess)").stderr.contains("Did you mean") == isTypo)
+  }
+
+  @Test(arguments: [("--members 5", true), ("--members 5 --survive 2", false)])
+  func `plan says that --members is a maximum if it needs fewer`(options: String, isSaid: Bool)
+    throws
+  {
+    let result = try directory.haplan("plan --zones 3 \(options)")
+    #expect(result.status == 0)
+    #expect(result.stderr.contains("haplan table --members 3,5") == isSaid)
   }
 
   @Test func `a known command with a wrong argument is not unknown`() throws {
