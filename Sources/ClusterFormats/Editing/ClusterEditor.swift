@@ -64,10 +64,10 @@ package final class ClusterEditor {
   package func edits(adding timings: LeaseTimings, on components: [Component], at anchor: Span)
     -> [TextEdit]?
   {
-    let spec = spec(at: anchor)
-    guard let root = spec ?? description(at: anchor)?.root else { return nil }
-    return NewLeaseSection(root: root, isSpec: spec != nil, text: text)
-      .edits(setting: timings, on: components)
+    let section =
+      description(at: anchor).map { NewLeaseSection($0, text: text) }
+      ?? spec(at: anchor).map { NewLeaseSection(spec: $0, text: text) }
+    return section?.edits(setting: timings, on: components)
   }
 
   /// Returns edits to the cluster's own entry that take the place of edits to its inherited flags.

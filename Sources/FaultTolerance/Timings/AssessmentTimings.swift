@@ -138,7 +138,8 @@ extension Cluster {
     etcdTiming(setBy: installerWithDefaults)
   }
 
-  private func etcdTiming(setBy installer: ManagingTool?) -> (heartbeat: Int64, election: Int64) {
+  /// Returns the timers that an installer gives etcd, in milliseconds.
+  package func etcdTiming(setBy installer: ManagingTool?) -> (heartbeat: Int64, election: Int64) {
     switch installer {
     case .k3s where etcd.topology?.value != .external,
       .rke2 where etcd.topology?.value != .external:

@@ -22,8 +22,10 @@ extension PlanEvaluation {
   var retimed: PlanEvaluation {
     guard let limit = request.takeoverLimit else { return self }
 
+    // The files for kubespray always have etcd's timings, and those for k3s and RKE2 only if needed.
     let installed = withInstalledEtcdTimings
-    if installed.assessment.leaseChoice(within: limit) == .keep { return installed }
+    let isMet = installed.assessment.leaseChoice(within: limit) == .keep
+    if isMet, request.installer != .kubespray { return installed }
 
     let evaluation = installed.withEtcdDefaults ?? installed
     guard case .set(let timings, let components) = evaluation.assessment.leaseChoice(within: limit)
@@ -63,7 +65,9 @@ extension PlanEvaluation {
   /// The evaluation with etcd's own default timings in place of the installer's slower ones. It is `nil`
   /// if the input states the timings, or if the cluster already runs with the slower ones.
   private var withEtcdDefaults: PlanEvaluation? {
-    let installerDefaults = assessment.cluster.defaultEtcdTiming
+    let installerDefaults =
+      request.installer == .kubespray
+      ? assessment.cluster.etcdTiming(setBy: .kubespray) : assessment.cluster.defaultEtcdTiming
     guard installerDefaults != Self.etcdDefaults, !request.settings.statesEtcdTimings,
       !request.hasSlowEtcdByDefault
     else { return nil }

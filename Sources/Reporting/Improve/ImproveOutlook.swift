@@ -70,10 +70,12 @@ struct ImproveOutlook {
   /// The result, its price and the alternative, followed by the limits of the evidence.
   var lines: [Summary.Line] {
     var lines = outlooks
-    if let label = lines.last?.label { lines += .init(label, [unshownRequirements]) }
+    if let label = lines.last?.label {
+      lines += .init(label, [unshownRequirements, newTakeoverTime])
+    }
     lines += .init("Not met", requirements(.notMet))
     lines += .init("Not proven", requirements(.notProven))
-    lines += .init("Trade-off", tradeOffs)
+    lines += .init("Trade-off", tradeOffs + [shorterRenewDeadline].compactMap(\.self))
     lines += .init("Alternative", [alternative])
     lines += .init(
       "Note", [before.change.flatMap { ImprovementWording.shortage(in: $0.improvement) }, witness])
@@ -126,6 +128,32 @@ struct ImproveOutlook {
     let names = hidden.map { "the requirement \"\($0.failures.described)\"" }.uniqued
     let all = names + (goals.unavailability == nil ? [] : ["the required availability"])
     return all.isEmpty ? nil : "meets \(Words.listed(all))"
+  }
+
+  /// The limit on the takeover time, if the edits meet it.
+  private var newTakeoverTime: String? {
+    guard before.assessment.requirements.contains(where: { !$0.slowComponents.isEmpty }) else {
+      return nil
+    }
+
+    return result.requirements.firstResult { outcome in
+      guard case .takeover = outcome.kind, outcome.status == .met else { return nil }
+      return RequirementResult(outcome, of: result).line
+    }
+  }
+
+  /// The price of meeting that limit.
+  private var shorterRenewDeadline: String? {
+    func deadline(in cluster: Cluster) -> Int64? {
+      cluster.invocations.filter(\.component.electsLeader)
+        .compactMap { LeaderElection($0).renewDeadline.value }.min()
+    }
+
+    guard newTakeoverTime != nil, let old = deadline(in: before.assessment.cluster),
+      let new = deadline(in: result.cluster), new < old
+    else { return nil }
+    return "a leader restarts if it cannot reach the API for \(GoDuration.format(new)) "
+      + "instead of \(GoDuration.format(old))"
   }
 
   /// Returns the requirements that still have a status after the changes to make by hand.

@@ -150,8 +150,7 @@ final class ElectingComponent {
     }
 
     // The defaults need no new retry period, for which an installer may have no variable.
-    let defaults = Dictionary(
-      uniqueKeysWithValues: LeaderElection.Timing.allCases.map { ($0, $0.standard) })
+    let defaults = LeaseTimings.standard.byTiming
     if let fitting = [rounded, wanted, defaults].first(where: { choice($0) == .keep }) {
       return fitting
     }

@@ -62,6 +62,12 @@ enum LeaseRepair {
 }
 
 extension LeaseTimings {
+  /// The defaults of client-go's components.
+  static let standard = LeaseTimings(
+    lease: LeaderElection.Timing.lease.standard,
+    renewDeadline: LeaderElection.Timing.renewDeadline.standard,
+    retryPeriod: LeaderElection.Timing.retryPeriod.standard)
+
   var byTiming: [LeaderElection.Timing: Int64] {
     [.lease: lease, .renewDeadline: renewDeadline, .retryPeriod: retryPeriod]
   }

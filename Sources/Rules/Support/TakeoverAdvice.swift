@@ -24,6 +24,7 @@ struct TakeoverAdvice {
     case .set(let timings, _):
       let title = Remedy.retime(slow, timings).text
       violation.help = title
+      violation.notes += unseenComponentNotes
       if let changes = changes(setting: timings) {
         violation.setFix(title, safety: .unsafe, changes)
       }
@@ -32,6 +33,17 @@ struct TakeoverAdvice {
 
   private var electors: [ElectingComponent] {
     view.electingComponents.filter { slow.contains($0.invocation.component) }
+  }
+
+  /// A note for a component that the input does not show, if its default timings would miss the limit.
+  private var unseenComponentNotes: [String] {
+    guard view.assessment.leaseChoice(within: limit.value, proposing: .standard) != .keep else {
+      return []
+    }
+
+    return Component.electing.filter { view.cluster.invocations(of: $0).isEmpty }.map {
+      "the input does not show the timings of \($0.program); unless it sets its own, it needs these too"
+    }
   }
 
   private func addCauses(to violation: inout Violation) {
@@ -60,7 +72,10 @@ struct TakeoverAdvice {
 
     switch shortest.obstacle {
     case .etcdElection(let timeout) where timeout > EtcdTiming.defaultElectionTimeout:
-      return "\(raise), or lower etcd's election timeout if its disks and network are fast enough"
+      // etcd rejects an election timeout below five heartbeats, so the two change together.
+      return "\(raise), or, if etcd's disks and network are fast enough, set its "
+        + "--\(EtcdTiming.heartbeatFlag)=\(EtcdTiming.defaultHeartbeat) and "
+        + "--\(EtcdTiming.electionFlag)=\(EtcdTiming.defaultElectionTimeout)"
     case .healthCheck: return "\(raise), or shorten the health check"
     case .webhooks: return "\(raise), or exempt leases in kube-system from admission webhooks"
     case .etcdElection, .slowRequest: return raise

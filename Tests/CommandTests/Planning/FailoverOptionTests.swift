@@ -30,6 +30,17 @@ import Testing
     #expect(try Haplan.run(["check", "--fail-on", "warning", "-"], text: plan.stdout).status == 0)
   }
 
+  @Test func `improve previews the timings once, with their result and their price`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Self.spec)
+
+    let result = try directory.haplan("improve cluster.yaml --failover 10s")
+    let text = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(result.status == 0 && text.matches(of: /lease-duration=6s/).count == 1, "\(text)")
+    #expect(text.contains("(up to 9.7 s)") && text.contains("for 4s instead of 10s"), "\(text)")
+    #expect(text.hasSuffix("haplan improve --write --failover 10s cluster.yaml"), "\(text)")
+  }
+
   @Test func `an impossible limit exits 1, and names the shortest one`() throws {
     let refused = try Haplan.run(["plan", "--failover", "7s", "-o", "json"])
     #expect(refused.status == 1)

@@ -89,6 +89,24 @@ import Testing
     #expect(file.fixed.findings.isEmpty)
   }
 
+  @Test func `inherited timings are overridden in the cluster's own entry`() {
+    let head = """
+      defaults: {masters: 3, etcd: stacked, scheduler: {lease_duration: 15s}}
+      clusters:
+        b: {masters: 5}
+        a:
+          requirements: {controllerTakeover: 10s}
+
+      """
+    let fixed = TypedFile(head).fixed
+    #expect(fixed.text.hasPrefix(head) && fixed.findings.isEmpty, "\(fixed.text)")
+  }
+
+  @Test func `the timings go inside a key that wraps the description`() {
+    let head = "cluster:\n  masters: 3\n  etcd: stacked\n  controllerTakeover: 10s\n"
+    #expect(TypedFile(head).fixed.text.hasPrefix(head + "  controllerManager:\n"))
+  }
+
   @Test(arguments: [("controllerTakeover: 30s", 5000), ("survive: [1 node]", 2500)])
   func `a limit is not met by lowering the election timeout`(requirement: String, timeout: Int) {
     let file = TypedFile(

@@ -14,14 +14,20 @@ package struct NewLeaseSection {
     var usesFlagNames = false
   }
 
-  private let root: DataNode
+  /// The mapping with the cluster's own keys.
+  private let ownKeys: DataNode
   private let isSpec: Bool
   private let text: EditedText
 
-  /// `root` is the mapping with the cluster's own keys.
-  package init(root: DataNode, isSpec: Bool, text: EditedText) {
-    self.root = root
-    self.isSpec = isSpec
+  package init(spec: DataNode, text: EditedText) {
+    ownKeys = spec
+    isSpec = true
+    self.text = text
+  }
+
+  package init(_ description: Description, text: EditedText) {
+    ownKeys = description.wrappedKeys ?? description.root
+    isSpec = false
     self.text = text
   }
 
@@ -40,7 +46,7 @@ package struct NewLeaseSection {
   // MARK: Places
 
   private func places(for components: [Component]) -> [Place] {
-    if isSpec, let controlPlane = root["controlPlane"], controlPlane.kind == .mapping {
+    if isSpec, let controlPlane = ownKeys["controlPlane"], controlPlane.kind == .mapping {
       return components.map { placeInSpec(for: $0, below: controlPlane) }
     }
 
@@ -86,15 +92,6 @@ package struct NewLeaseSection {
     }
     // The same applies to `leader_election: true`.
     return Place(mapping: existing, missingKeys: existing[electionKey] == nil ? [electionKey] : [])
-  }
-
-  /// The mapping with the description's keys, which may be below a single key such as `cluster`.
-  private var ownKeys: DataNode {
-    let children = root.writtenChildren
-    guard children.count == 1, let wrapper = children.first, wrapper.value.kind == .mapping,
-      wrapper.key.flatMap({ KeyTerms($0.text)?.subject }) == nil
-    else { return root }
-    return wrapper.value
   }
 
   private static func isAboutElection(_ terms: KeyTerms) -> Bool {
@@ -157,7 +154,7 @@ package struct NewLeaseSection {
 
   /// The spaces by which the cluster's first nested block mapping is indented.
   private var indentationStep: String {
-    let widths = root.writtenChildren.compactMap { child -> Int? in
+    let widths = ownKeys.writtenChildren.compactMap { child -> Int? in
       guard child.value.style == .block, let inner = child.value.writtenChildren.first,
         inner.key != nil
       else { return nil }
@@ -165,5 +162,17 @@ package struct NewLeaseSection {
         - text.prefix(of: Int(child.span.start)).count
     }
     return String(repeating: " ", count: max(2, widths.first ?? 2))
+  }
+}
+
+extension Description {
+  /// The mapping under the only key, such as `cluster`, if that key holds the machines without being about them.
+  fileprivate var wrappedKeys: DataNode? {
+    let children = root.writtenChildren
+    guard children.count == 1, let wrapper = children.first, wrapper.value.kind == .mapping,
+      wrapper.key.flatMap({ KeyTerms($0.text)?.subject }) == nil,
+      lists.contains(where: { wrapper.value.span.contains($0.span) })
+    else { return nil }
+    return wrapper.value
   }
 }
