@@ -35,6 +35,7 @@ struct Check: ClusterCommand {
         haplan check --fix cluster.yaml            fix flags and settings
         haplan check --failover 10s cluster.yaml   limit the leader failover time
         haplan table --members 3 --zones 2         check nodes without a file
+        haplan table --members 3,5 --survive 2     check a failure in maintenance
         haplan check /etc/systemd/system/kube-apiserver.service
         haplan check --kubernetes-version 1.37 .   check before an upgrade
         haplan check --diff . | git apply

@@ -24,7 +24,7 @@ struct Table: ClusterCommand {
         haplan table --members 3,4,5 --zones a,b,c --survive '1 zone'
         haplan table --compare stacked.yaml external.yaml
         haplan table --members 3,5 --assume machine=0.004   add the availability
-        haplan table --topology external --members 3,5 --control-planes 2
+        haplan table --topology external --control-planes 2 --zones 3   etcd hosts
         haplan table --members 3,5 --survive 2    a failure during a node upgrade
         haplan table -v cluster.yaml                    add the details by service
         haplan table --summary clusters/                one row per cluster

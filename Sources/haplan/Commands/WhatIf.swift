@@ -14,7 +14,7 @@ struct WhatIf: ClusterCommand {
         haplan what-if cluster.yaml --fail a,m3           zone a plus node m3
         haplan what-if cluster.yaml --maintain m1         one failure during a drain
         haplan what-if cluster.yaml --partition 'a|b,c'
-        haplan plan --zones a,b,c | haplan what-if - --partition 'a|b,c'
+        haplan plan --zones a,b,c | haplan what-if - --partition 'a|b,c'  simulate it
         haplan what-if -o json cluster.yaml --all-pairs
 
       In --fail TYPE=NAME, TYPE is node, etcd-member, api-server, controller-manager, scheduler, \

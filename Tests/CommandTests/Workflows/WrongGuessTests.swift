@@ -53,7 +53,7 @@ import Testing
 
   @Test(arguments: [
     ("plan --tolerate 2", "--survive 2"), ("table --availability", "--assume"),
-    ("check --members 5", "table --topology"), ("quorum 5", "explain quorum"),
+    ("check --members 5", "table --members"), ("quorum 5", "explain quorum"),
     ("simulate", "what-if"), ("compare stacked external", "table --topology"),
     ("validate cluster.yaml", "check cluster.yaml"), ("explain failover", "explain timings"),
     ("explain leader election", "explain timings"),
