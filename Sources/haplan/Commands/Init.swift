@@ -92,13 +92,16 @@ struct Init: ParsableCommand {
   /// Whether the file goes to standard output. In `haplan init > cluster.yaml`, the shell has created an
   /// empty file, which the user expects haplan to fill.
   private var isPrinting: Bool {
+    if print { return true }
+
     // Only Linux reveals the path of standard output.
     let paths = [InitTemplate.specPath, System.realPath("/dev/stdout")].compactMap(\.self)
-    return print
-      || paths.contains { path in
-        [".yaml", ".yml"].contains(where: path.hasSuffix)
-          && System.isEmptyFile(Output.Stream.results.rawValue, at: path)
-      }
+    return paths.contains { path in
+      // A spec is not a valid config, but the section from `--clusters` is.
+      let isConfig = ConfigurationFinder.fileNames.contains(PathName.base(path))
+      return [".yaml", ".yml"].contains(where: path.hasSuffix) && (clusters || !isConfig)
+        && System.isEmptyFile(Output.Stream.results.rawValue, at: path)
+    }
   }
 
   private static func exists(_ file: (path: String, text: [UInt8])) -> Bool {

@@ -78,4 +78,11 @@ import Testing
     try directory.haplan("init >> cluster.yaml")
     #expect(try directory.read("cluster.yaml") == spec)
   }
+
+  @Test func `init does not write a spec into the config file`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.haplan("init > .haplan.yaml")
+    #expect(try directory.read(".haplan.yaml").isEmpty)
+    #expect(try directory.read("cluster.yaml").contains("controlPlane"))
+  }
 }

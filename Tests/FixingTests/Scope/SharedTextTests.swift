@@ -3,6 +3,7 @@ import Fixing
 import HaplanKit
 import Reporting
 import Rules
+import Syntax
 import Testing
 
 /// A fix to text that several clusters share is made once if they all need it, and otherwise overrides it.
