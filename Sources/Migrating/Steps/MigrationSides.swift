@@ -85,13 +85,12 @@ struct MigrationSides {
   private mutating func addMembers(_ dead: Set<String>) {
     let pairs = matching.members()
     let back = Dictionary(pairs.map { ($1, $0) }, uniquingKeysWith: { first, _ in first })
-    let newLabels = to.etcd.members.indices.filter { pairs[$0] == nil }.map {
-      MigrationElement(to.etcd.members[$0], in: to).label
-    }
+    let externalNames = to.etcd.members.indices.filter { pairs[$0] == nil }
+      .map { MigrationElement(to.etcd.members[$0], in: to) }.filter { !$0.isStacked }.map(\.label)
     for (index, member) in from.etcd.members.enumerated() {
       var element = MigrationElement(member, in: from, tool: tool)
-      // A name that haplan generated, and that no command uses, goes to the new member that has it.
-      let yieldsName = newLabels.contains(element.name) && element.label != element.name
+      // A name that haplan generated, and that no command uses, goes to the new external member that has it.
+      let yieldsName = externalNames.contains(element.name) && element.label != element.name
       if yieldsName { element.name = element.label }
 
       let other = back[index].map { to.etcd.members[$0] }
