@@ -81,7 +81,10 @@ extension Assessment {
   package func acceptsSingleDomain(at level: String) -> Bool {
     if isOnlyRegion(level) { return true }
     guard intendsSingleDomain(at: level) else { return false }
-    return statedProfile == .lab || requirements.allSatisfy { $0.status != .notMet }
+
+    // A slow takeover is fixed by timings alone, and that fix must not change which domains are wanted.
+    let unmet = requirements.filter { $0.status == .notMet && $0.slowComponents.isEmpty }
+    return statedProfile == .lab || unmet.isEmpty
   }
 
   /// Returns whether the cluster is in one failure domain of this type by design: it is a lab, or it has

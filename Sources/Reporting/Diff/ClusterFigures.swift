@@ -217,10 +217,15 @@ package struct ClusterFigures {
       (.balancerEjection, "worst-case time to drop a backend", .backendDropped),
       (.nodeToEviction, "worst-case time to pod eviction", .podsEvicted),
     ]
+    // A takeover time then rests on default timings, so correcting etcd's is no regression.
+    let hasRejectedEtcdTimings =
+      assessment.cluster.refused.contains { $0.component == .etcd }
+      && assessment.timing(.etcdElection) == .unknown
     func figure(_ timing: Timing, _ title: String, _ meaning: Figure.Meaning, remark: String = "")
       -> Figure
     {
-      let latest = assessment.timing(timing).latestSeconds
+      let isTakeover = [.controllerManagerTakeover, .schedulerTakeover].contains(timing)
+      let latest = isTakeover && hasRejectedEtcdTimings ? nil : assessment.timing(timing).latestSeconds
       return Figure(
         metric: .latestSeconds(timing), subject: title,
         value: .init(
