@@ -46,8 +46,12 @@ struct EtcdElectionVsLeaderLease: Rule {
     let close = view.electingComponents.compactMap { elector in
       elector.election.renewDeadline.value.flatMap { $0 > 0 && $0 <= limit ? (elector, $0) : nil }
     }
-    let stated = close.compactMap { elector, deadline in
-      elector.place([.renewDeadline]).map {
+    let stated = close.compactMap { elector, deadline -> Violation? in
+      // kubespray writes the default deadline out, and a pair of defaults is no fault of the user's.
+      let isDefaultDeadline = deadline == LeaderElection.Timing.renewDeadline.standard
+      if isDefaultDeadline, elections.areDefaults { return nil }
+
+      return elector.place([.renewDeadline]).map {
         violation(
           title: elector.title([.renewDeadline]), elector: elector, deadline: deadline, at: $0,
           elections: elections)
@@ -119,6 +123,8 @@ private struct ElectionTimeouts {
   let shortest: Int64
   /// The location of the longest timeout, if the user wrote it.
   let span: Span?
+  /// Whether no file gives a timeout.
+  var areDefaults: Bool { !processes.contains(where: \.timing.election.isStated) }
   private let processes: [EtcdProcess]
   private let mayBeLowered: Bool
 
