@@ -22,10 +22,10 @@ struct Improve: ClusterCommand {
 
       EXAMPLES
         haplan improve cluster.yaml --survive '1 zone'
-        haplan improve cluster.yaml --failover 10s    shorten the lease timings
         haplan improve .                       use each cluster's requirements
         haplan improve --diff cluster.yaml     preview the changes as a patch
         haplan improve --write cluster.yaml    apply that patch
+        haplan improve cluster.yaml --failover 10s    shorten the lease timings
         haplan improve inventory/ -o yaml > better.yaml
         haplan migrate cluster.yaml --survive '1 zone'    list the migration steps
 
