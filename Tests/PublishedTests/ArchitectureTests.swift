@@ -30,6 +30,7 @@ import Testing
     "Syntax": ["FoundationEssentials", "Foundation"],
     "SystemCalls": ["Synchronization"],
     "FaultTolerance": ["Synchronization"],
+    "HaplanKit": ["Synchronization"],
   ]
 
   /// The platform C libraries, which only some modules may import.

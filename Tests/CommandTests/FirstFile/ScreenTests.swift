@@ -153,7 +153,7 @@ import Testing
 
       """
     let text = try run(["improve"], on: spec)
-    #expect(text.contains("--leader-elect-lease-duration=15s") && text.contains("improve --write"))
+    #expect(text.contains("--leader-elect-lease-duration=28s") && text.contains("improve --write"))
     #expect(!text.contains("no safe") && !text.contains("No change found"))
   }
 

@@ -42,9 +42,9 @@ import Testing
       "etcd: stacked", "requirements: {survive: [1 zone], controllerTakeover: 40s}",
       "webhooks: [{name: audit, blocks: [leases], failurePolicy: Ignore}]")
     let (result, directory) = try plan(spec, "--emit", "systemd", "--output-folder", "new")
-    #expect(
-      result.status == 0 && result.stderr.contains("--leader-elect-lease-duration=15s"), "\(result)"
-    )
+    // The scheduler's renew deadline is long enough for two calls to the webhook, of 10s each.
+    let timings = "a lease of 32s, a renew deadline of 21s"
+    #expect(result.status == 0 && result.stderr.contains(timings), "\(result)")
     #expect(
       try String(contentsOf: directory.file("new/cluster.yaml"), encoding: .utf8).contains("audit"))
     let check = try Haplan.run(["check", "new", "-o", "concise"], cwd: directory.url).stdout

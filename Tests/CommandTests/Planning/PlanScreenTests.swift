@@ -52,8 +52,8 @@ import Testing
     #expect(text.contains(/fit +r1 +control plane/) && !text.contains("Not read"), "\(text)")
   }
 
-  @Test func `without arguments, plan shows three commands`() throws {
+  @Test func `without arguments, plan shows four examples`() throws {
     let result = try Haplan.run(["plan"])
-    #expect(result.status == 2 && result.stderr.ranges(of: "\n  haplan plan ").count == 3)
+    #expect(result.status == 2 && result.stderr.ranges(of: "\n  haplan plan ").count == 4)
   }
 }

@@ -18,10 +18,14 @@ import Testing
 
   @Test(arguments: [
     ("survive:", "survie:"), ("controlPlane", "conrolPlane"), ("  count: 3", "count: 3"),
-    ("  controllerTakeover", "controllerTakeover"),
   ])
   func `a key is renamed or indented`(right: String, wrong: String) {
     #expect(TypedFile(Self.spec.replacing(right, with: wrong)).fixed.text == Self.spec)
+  }
+
+  @Test func `a takeover limit at the top level is valid, so it is not moved`() {
+    let text = Self.spec.replacing("  controllerTakeover", with: "controllerTakeover")
+    #expect(TypedFile(text).fixed.text == text)
   }
 
   @Test func `a section is moved up with its comments`() {

@@ -121,7 +121,10 @@ import Testing
     #expect(file.fixed.findings.isEmpty)
   }
 
-  @Test(arguments: [("", "1s", true), ("", "3s", false), ("managedBy: k3s\n", "3s", true)])
+  @Test(arguments: [
+    ("", "1s", true), ("", "3s", false), ("managedBy: k3s\n", "9s", true),
+    ("managedBy: k3s\n", "10s", false),
+  ])
   func `a renew deadline is compared with the default election timeout`(
     installer: String, deadline: String, isReported: Bool
   ) {
