@@ -225,7 +225,8 @@ package struct ClusterFigures {
       -> Figure
     {
       let isTakeover = [.controllerManagerTakeover, .schedulerTakeover].contains(timing)
-      let latest = isTakeover && hasRejectedEtcdTimings ? nil : assessment.timing(timing).latestSeconds
+      let latest =
+        isTakeover && hasRejectedEtcdTimings ? nil : assessment.timing(timing).latestSeconds
       return Figure(
         metric: .latestSeconds(timing), subject: title,
         value: .init(

@@ -42,7 +42,7 @@ import Testing
       "etcd: stacked", "requirements: {survive: [1 zone], controllerTakeover: 40s}",
       "webhooks: [{name: audit, blocks: [leases], failurePolicy: Ignore}]")
     let (result, directory) = try plan(spec, "--emit", "systemd", "--output-folder", "new")
-    // The scheduler's renew deadline is long enough for two calls to the webhook, of 10s each.
+    // A renewal times out after half the deadline, which must outlast the webhook's 10s.
     let timings = "a lease of 32s, a renew deadline of 21s"
     #expect(result.status == 0 && result.stderr.contains(timings), "\(result)")
     #expect(
