@@ -25,7 +25,7 @@ extension TopologyWriter {
   private func rewritingEdits(omitting keys: [String]) -> [TextEdit]? {
     if editor.isDescription(at: document.anchor) { return nil }
 
-    // Of a supposed etcd, only the topology is written, so that the user has one line to confirm.
+    // If etcd is a guess, write only its topology, so that the user has one line to confirm.
     let isEtcdSupposed = !cluster.suppositions.isEmpty && cluster.etcd.members.isEmpty
     let omitted = keys + (isEtcdSupposed ? ["members", "etcdEndpoints", "seen"] : [])
     func spec(of version: Cluster) -> JSONValue {

@@ -217,7 +217,8 @@ package struct ClusterFigures {
       (.balancerEjection, "worst-case time to drop a backend", .backendDropped),
       (.nodeToEviction, "worst-case time to pod eviction", .podsEvicted),
     ]
-    // A takeover time then rests on default timings, so correcting etcd's is no regression.
+    // If etcd rejects its timings, the takeover time falls back on defaults. Treat it as unknown, so
+    // that correcting those timings does not count as a regression.
     let hasRejectedEtcdTimings =
       assessment.cluster.refused.contains { $0.component == .etcd }
       && assessment.timing(.etcdElection) == .unknown

@@ -17,10 +17,10 @@ import Testing
     ("", "", true),
   ])
   func `growth asks for a VIP only if no input has one`(
-    endpoint: String, balancers: String, asks: Bool
+    endpoint: String, loadBalancers: String, asks: Bool
   ) throws {
     func spec(_ count: Int) -> String {
-      "name: oak\ncontrolPlane: {count: \(count)\(endpoint)}\netcd: stacked\n\(balancers)\n"
+      "name: oak\ncontrolPlane: {count: \(count)\(endpoint)}\netcd: stacked\n\(loadBalancers)\n"
     }
     let runbook = try migrate(from: spec(3), to: spec(5), "-o markdown").stdout
 

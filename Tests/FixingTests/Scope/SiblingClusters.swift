@@ -4,7 +4,7 @@ import TestSupport
 struct SiblingClusters {
   enum Notation: CaseIterable {
     case defaults, topLevel
-    /// The clusters merge a template that is no cluster.
+    /// The clusters merge a template that is not itself a cluster.
     case template
     /// The other clusters merge the first one.
     case firstCluster

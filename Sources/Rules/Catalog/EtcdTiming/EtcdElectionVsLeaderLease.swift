@@ -47,7 +47,7 @@ struct EtcdElectionVsLeaderLease: Rule {
       elector.election.renewDeadline.value.flatMap { $0 > 0 && $0 <= limit ? (elector, $0) : nil }
     }
     let stated = close.compactMap { elector, deadline -> Violation? in
-      // kubespray writes the default deadline out, and a pair of defaults is no fault of the user's.
+      // kubespray sets the default deadline explicitly. Report nothing if both values are defaults.
       let isDefaultDeadline = deadline == LeaderElection.Timing.renewDeadline.standard
       if isDefaultDeadline, elections.areDefaults { return nil }
 
