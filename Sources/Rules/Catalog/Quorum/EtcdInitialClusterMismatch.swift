@@ -58,47 +58,9 @@ struct EtcdInitialClusterMismatch: Rule {
           ]), file: "etcd.yaml"),
     ])
 
-  /// An etcd member that has an --initial-cluster flag.
-  private struct ConfiguredMember {
-    let title: String
-    let invocation: Invocation
-    let list: InitialCluster
-    let flagSet: Int
-    /// The member's --name, which may be unknown.
-    let name: Fact<String>
-
-    init?(_ invocation: Invocation, _ view: ClusterView) {
-      guard let (flag, set) = invocation.flag(InitialCluster.flag),
-        let list = InitialCluster(flag, in: view.file(flag.valueSpan.file))
-      else { return nil }
-      title = view.title(ofFlagSet: set)
-      self.invocation = invocation
-      self.list = list
-      flagSet = set
-      // The default is `DefaultName` in etcd server/embed/config.go.
-      name = invocation.text("name", default: "default")
-    }
-
-    /// Whether the member is known to bootstrap a new cluster.
-    var bootstrapsNewCluster: Bool {
-      invocation.text("initial-cluster-state", default: "new").value == "new"
-    }
-
-    /// The subject of findings on this member's --initial-cluster flag.
-    var subject: String { FlagKind.subject(flagSet: flagSet, name: InitialCluster.flag) }
-
-    /// The member's own entry in the list.
-    var ownEntry: InitialCluster.Entry? {
-      list.entries.first { $0.name.value == name.value }
-    }
-  }
-
   private static func list(_ members: Int...) -> String {
     "--initial-cluster=" + members.map { "e\($0)=http://10.0.0.\($0):2380" }.joined(separator: ",")
   }
-
-  /// The subject of findings that compare the lists of all members.
-  private static let listComparisonSubject = "etcd members"
 
   func violations(in view: ClusterView) -> [Violation] {
     let configured = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
@@ -115,7 +77,9 @@ struct EtcdInitialClusterMismatch: Rule {
     }
 
     // A member with a fault in its own entry would otherwise be reported again as differing.
-    if let violation = differingListsViolation(validMembers) { violations.append(violation) }
+    if let violation = InitialClusterComparison().violation(among: validMembers) {
+      violations.append(violation)
+    }
     return violations
   }
 
@@ -130,7 +94,7 @@ struct EtcdInitialClusterMismatch: Rule {
     violation.subject = ElectingComponent.subject(of: member.invocation)
     // Only an error, which is the default grade, supersedes other rules' findings on the list.
     if violation.grade == nil {
-      violation.additionalSubjects += [member.subject, Self.listComparisonSubject]
+      violation.additionalSubjects += [member.subject, InitialClusterComparison.subject]
     }
     return violation
   }
@@ -186,8 +150,8 @@ struct EtcdInitialClusterMismatch: Rule {
     let advertised = view.items(of: flag)
     guard !advertised.isEmpty, advertised.allSatisfy(isComparable) else { return nil }
 
-    let advertisedKeys = urlKeys(advertised)
-    guard advertisedKeys != urlKeys(entry.urls) else { return nil }
+    let advertisedKeys = advertised.urlKeys
+    guard advertisedKeys != entry.urls.urlKeys else { return nil }
 
     var violation = Violation(
       "\(entry.name.value)'s advertised peer URL differs from --initial-cluster, so it "
@@ -256,7 +220,7 @@ struct EtcdInitialClusterMismatch: Rule {
     func hasPeerURL(_ member: Member, in keys: Set<String>) -> Bool {
       member.peerURLs.contains { keys.contains(HostName.urlKey($0.value)) }
     }
-    let ownKeys = urlKeys(ownEntry.urls)
+    let ownKeys = ownEntry.urls.urlKeys
     let isWaitingToJoin = members.contains { !$0.isStarted && hasPeerURL($0, in: ownKeys) }
     let listedKeys = Set(configured.list.members.values.joined())
     let missing = members.filter { !hasPeerURL($0, in: listedKeys) }
@@ -280,111 +244,4 @@ struct EtcdInitialClusterMismatch: Rule {
     return IPAddress.parse(parsed.host) != nil
   }
 
-  /// Returns the URLs in a normalized form for comparison.
-  private func urlKeys(_ urls: [Located<String>]) -> Set<String> {
-    Set(urls.map { HostName.urlKey($0.value) })
-  }
-
-  /// Reports members of a new cluster whose lists differ. Single-entry lists are skipped, because
-  /// the first member of a growing cluster has one.
-  private func differingListsViolation(_ configured: [ConfiguredMember]) -> Violation? {
-    let members = configured.filter { $0.bootstrapsNewCluster && $0.list.entries.count > 1 }
-
-    // Each member is assumed to be right about itself, so the own entries form the expected list.
-    let ownEntries = ownEntriesByName(of: members)
-    let expected = ownEntries.mapValues { urlKeys($0.urls) }
-    guard let reference = members.first(where: { $0.list.members == expected }) ?? members.first,
-      let other = members.first(where: { $0.list.members != reference.list.members })
-    else {
-      // The lists agree, but different tokens have the same effect.
-      return tokenMismatchViolation(members)
-    }
-
-    let referenceName = reference.invocation.machine ?? "another member"
-    var violation = Violation(
-      "--initial-cluster differs from the list on \(referenceName), "
-        + "so the members reject each other at bootstrap", of: other.title, at: other.list.span)
-    violation.related = [.init("the other list", at: reference.list.span)]
-    violation.notes = differences(of: other.list.members, from: reference.list.members)
-    violation.help = "set the same --initial-cluster on all members"
-    violation.fix = fix(members, ownEntries: ownEntries, expected: expected)
-    violation.subject = Self.listComparisonSubject
-    violation.additionalSubjects = [other.subject]
-    return violation
-  }
-
-  /// Reports a member whose token differs from the majority's. The cluster ID derives from the
-  /// token.
-  private func tokenMismatchViolation(_ members: [ConfiguredMember]) -> Violation? {
-    let tokens = members.map { member in
-      ReplicaFlag(
-        name: member.invocation.machine ?? "etcd", invocation: member.invocation,
-        flag: "initial-cluster-token",
-        fact: member.invocation.text("initial-cluster-token", default: "etcd-cluster"))
-    }
-    guard let drift = ReplicaDrift(tokens) else { return nil }
-
-    var violation = Violation(
-      "etcd's cluster token is `\(drift.other.text)` on \(drift.other.name) but "
-        + "`\(drift.usual.text)` on \(drift.usual.name), so the members reject each other at bootstrap",
-      at: drift.span)
-    violation.related = drift.related { "`\($0)`" }
-    violation.help = "set the same --initial-cluster-token on all members"
-    violation.fix = drift.fix(to: drift.usual.text)
-    return violation
-  }
-
-  /// Returns each member's own entry by name, or nothing if an entry is missing or a name is
-  /// reused.
-  private func ownEntriesByName(of members: [ConfiguredMember]) -> [String: InitialCluster.Entry] {
-    let entries = members.compactMap(\.ownEntry)
-    let entriesByName = Dictionary(entries.map { ($0.name.value, $0) }) { first, _ in first }
-    return entriesByName.count == members.count ? entriesByName : [:]
-  }
-
-  /// Returns a fix that gives all members the list built from their own entries. Requires that
-  /// every listed member is in the input, so that the membership does not change, and that no wrong
-  /// list already has a working quorum.
-  private func fix(
-    _ configured: [ConfiguredMember], ownEntries: [String: InitialCluster.Entry],
-    expected: [String: Set<String>]
-  ) -> Fix? {
-    let listedNames = configured.flatMap { $0.list.entries.map(\.name.value) }
-    guard Set(listedNames) == Set(ownEntries.keys) else { return nil }
-
-    let items = listedNames.uniqued.flatMap { name -> [String] in
-      let urls = ownEntries[name]?.urls ?? []
-      return urls.map { "\(name)=\($0.value)" }
-    }
-    let text = items.joined(separator: ",")
-
-    var changes: [Change] = []
-    for member in configured where member.list.members != expected {
-      let agreeingCount = configured.count { $0.list.members == member.list.members }
-      let quorum = EtcdCluster.quorum(of: member.list.members.count)
-      if agreeingCount >= quorum, agreeingCount > 1 { return nil }
-
-      let change = Change.setFlag(
-        flagSet: member.flagSet, name: InitialCluster.flag, value: text)
-      if !changes.contains(change) { changes.append(change) }
-    }
-    guard !changes.isEmpty else { return nil }
-    return Fix(
-      "list each member's own name and peer URL in --initial-cluster", safety: .safe, changes)
-  }
-
-  /// Returns notes such as "missing from this list: e3". Both lists map member names to peer URLs.
-  private func differences(of list: [String: Set<String>], from reference: [String: Set<String>])
-    -> [String]
-  {
-    let missing = reference.keys.filter { list[$0] == nil }.sorted()
-    let extra = list.keys.filter { reference[$0] == nil }.sorted()
-    let moved = reference.keys.filter { list[$0] != nil && list[$0] != reference[$0] }.sorted()
-
-    let groups: [(label: String, names: [String])] = [
-      ("missing from this list", missing), ("only in this list", extra), ("URLs differ", moved),
-    ]
-    return groups.filter { !$0.names.isEmpty }
-      .map { "\($0.label): \($0.names.joined(separator: ", "))" }
-  }
 }

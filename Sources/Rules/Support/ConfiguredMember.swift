@@ -1,0 +1,42 @@
+import ClusterModel
+import Syntax
+
+/// An etcd member that has an --initial-cluster flag.
+struct ConfiguredMember {
+  let title: String
+  let invocation: Invocation
+  let list: InitialCluster
+  let flagSet: Int
+  /// The member's --name, which may be unknown.
+  let name: Fact<String>
+
+  init?(_ invocation: Invocation, _ view: ClusterView) {
+    guard let (flag, set) = invocation.flag(InitialCluster.flag),
+      let list = InitialCluster(flag, in: view.file(flag.valueSpan.file))
+    else { return nil }
+    title = view.title(ofFlagSet: set)
+    self.invocation = invocation
+    self.list = list
+    flagSet = set
+    // The default is `DefaultName` in etcd server/embed/config.go.
+    name = invocation.text("name", default: "default")
+  }
+
+  /// Whether the member is known to bootstrap a new cluster.
+  var bootstrapsNewCluster: Bool {
+    invocation.text("initial-cluster-state", default: "new").value == "new"
+  }
+
+  /// The subject of findings on this member's --initial-cluster flag.
+  var subject: String { FlagKind.subject(flagSet: flagSet, name: InitialCluster.flag) }
+
+  /// The member's own entry in the list.
+  var ownEntry: InitialCluster.Entry? {
+    list.entries.first { $0.name.value == name.value }
+  }
+}
+
+extension [Located<String>] {
+  /// The URLs in a normalized form for comparison.
+  var urlKeys: Set<String> { Set(map { HostName.urlKey($0.value) }) }
+}
