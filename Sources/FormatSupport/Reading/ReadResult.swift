@@ -20,6 +20,8 @@ package struct ReadResult: Sendable {
   package var template: InputProblem?
   /// The reasons why documents were skipped, for `--verbose`.
   package var notes: [String] = []
+  /// The messages for standard error about slips that limit no result.
+  package var notices: [String] = []
   /// The decisions about the documents that may describe a cluster.
   package var outcomes: [DocumentOutcome] = []
   /// Whether the file is a spec or a description.
@@ -112,6 +114,7 @@ package struct ReadResult: Sendable {
     exceedsLimit = exceedsLimit || other.exceedsLimit
     if template == nil { template = other.template }
     notes += other.notes
+    notices += other.notices
   }
 }
 

@@ -32,6 +32,8 @@ struct FileReading: Sendable {
   var problems: [InputProblem] = []
   /// The notes about content that was skipped.
   var notes: [String] = []
+  /// The messages for standard error about slips that limit no result.
+  var notices: [String] = []
   /// The decisions about the documents that may describe a cluster.
   var outcomes: [DocumentOutcome] = []
   /// The reason why a scanned file that configures a control plane cannot be evaluated.
@@ -220,6 +222,7 @@ struct FileReading: Sendable {
     }
     // The reason already says what a format's note about the skipped file would.
     notes = unsupportedReason == nil ? result.notes : []
+    notices = result.notices
     outcomes = result.outcomes
     isOwnFormat = result.isOwnFormat
     readWith = examined.input.readWith

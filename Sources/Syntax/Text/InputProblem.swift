@@ -9,6 +9,8 @@ public struct InputProblem: Hashable, Sendable {
   /// The range that was not read as intended. Other findings in it are suppressed, and no edit to
   /// the file is considered safe.
   public var misread: Span?
+  /// The key, if the problem is that a mapping has it twice. Some programs only warn about that.
+  public var duplicateKey: String?
 
   /// A message attached to a related location.
   public struct Note: Hashable, Sendable {

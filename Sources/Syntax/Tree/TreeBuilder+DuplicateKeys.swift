@@ -71,9 +71,10 @@ extension TreeBuilder {
     let text = withKey(key) { String(decoding: $0, as: UTF8.self) }
     if notation == .yaml, records.target(of: key).style == .plain, text == "<<" { return }
     let note = InputProblem.Note("first defined here", place(of: first))
-    report(
-      InputProblem(
-        "duplicate key '\(text)'", place(of: key), related: [note],
-        misread: place(of: key).union(place(of: Int(records[key].subtreeEnd)))))
+    var problem = InputProblem(
+      "duplicate key '\(text)'", place(of: key), related: [note],
+      misread: place(of: key).union(place(of: Int(records[key].subtreeEnd))))
+    problem.duplicateKey = text
+    report(problem)
   }
 }

@@ -20,7 +20,7 @@ import Testing
       "group_vars/all.yml": "\(name): \(first)\n\(name): \(last)\n",
     ])
     let result = try files.haplan("check .")
-    #expect(result.status == status && result.stdout.contains("sets twice"), "\(result)")
+    #expect(result.status == status && result.stderr.contains("sets `\(name)` twice"), "\(result)")
   }
 
   @Test(arguments: [("PROBE_INTERVAL", 0), ("API_INTER", 0), ("fast", 2), ("FAST", 2), ("2_S", 2)])

@@ -32,6 +32,7 @@ extension FileOutcomes {
       let paths = Notices.list(unplacedClients.map(\.path))
       notices.append(Notice("ignored \(paths): the client's address is in no single cluster"))
     }
+    notices += inputs.filter(\.isInUse).flatMap(\.notices).uniqued.map { Notice($0) }
     if lacksFacts {
       // Without this notice, the run would pass with no verdict and no explanation.
       notices.append(

@@ -149,6 +149,7 @@ package enum AnsibleInventoryFormat: Format {
     // Parse problems take priority over misspelled group names.
     result.problems = parsed.problems.isEmpty ? misspellings : parsed.problems
     addClusters(of: inventory, groups: groups, files: variableFiles, input: input, to: &result)
+    result.notices += variableFiles.notices
     checkSyntaxAndTemplating(of: input, as: parsed.syntax, inventory: inventory, result: &result)
     return result
   }
@@ -161,7 +162,7 @@ package enum AnsibleInventoryFormat: Format {
 
   private enum FileSyntax {
     case ini
-    case yaml(document: Span)
+    case yaml(document: Span, variables: [Span])
   }
 
   private struct ParsedFile {
@@ -183,7 +184,8 @@ package enum AnsibleInventoryFormat: Format {
     else { return nil }
     let reader = YAMLInventoryReader.read(root)
     return ParsedFile(
-      inventory: reader.inventory, problems: reader.problems, syntax: .yaml(document: root.span))
+      inventory: reader.inventory, problems: reader.problems,
+      syntax: .yaml(document: root.span, variables: reader.variableSpans))
   }
 
   private static func isINIInventory(_ input: FormatInput, hasDeclaredGroups: Bool) -> Bool {
@@ -224,9 +226,15 @@ package enum AnsibleInventoryFormat: Format {
     of input: FormatInput, as syntax: FileSyntax, inventory: Inventory, result: inout ReadResult
   ) {
     switch syntax {
-    case .yaml(let document):
+    case .yaml(let document, let variables):
       result.addSyntaxProblems(of: input, detect: .certain, documents: [document])
       result.problems.removeAll { isRepeatedHost($0, inventory) }
+
+      let repeated = Set(result.problems.filter { isRepeatedVariable($0, among: variables) })
+      let notice = VariableFiles.notice(
+        ofRepeated: result.problems.filter(repeated.contains), in: input.file)
+      if let notice { result.notices.append(notice) }
+      result.problems.removeAll(where: repeated.contains)
     case .ini:
       result.template = controlFlow(outsideValuesOf: input)
     }
@@ -266,9 +274,14 @@ package enum AnsibleInventoryFormat: Format {
 
   /// Whether the problem is a duplicate host, which Ansible only warns about and a rule reports.
   private static func isRepeatedHost(_ problem: InputProblem, _ inventory: Inventory) -> Bool {
-    // A duplicate key has a related location: the first occurrence.
-    guard let span = problem.span, !problem.related.isEmpty else { return false }
+    guard let span = problem.span, problem.duplicateKey != nil else { return false }
     return inventory.groups.contains { group in group.hosts.contains { $0.span == span } }
+  }
+
+  /// Whether the problem is a duplicate key among variables. Unlike a repeated group, it drops no machine.
+  private static func isRepeatedVariable(_ problem: InputProblem, among variables: [Span]) -> Bool {
+    guard let span = problem.span, problem.duplicateKey != nil else { return false }
+    return variables.contains(where: span.overlaps)
   }
 
   /// The group names that count as supporting evidence of an inventory.

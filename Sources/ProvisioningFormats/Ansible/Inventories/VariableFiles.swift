@@ -23,6 +23,8 @@ package final class VariableFiles {
   private var directoryExistsCache: [String: Bool] = [:]
   private(set) var problems: [InputProblem] = []
   private(set) var missingFacts: [MissingFact] = []
+  /// A notice for each file that sets a variable twice.
+  private(set) var notices: [String] = []
   /// Whether no variables file has been read.
   var isEmpty: Bool { texts.isEmpty }
 
@@ -151,20 +153,15 @@ package final class VariableFiles {
     }
     let parsed = FormatInput(parsing: file).documents
     let root = parsed.documents.first.map(\.root).flatMap { $0.kind == .mapping ? $0 : nil }
-    for problem in parsed.problems { add(problem, in: root, of: file) }
+    problems += parsed.problems.filter { $0.duplicateKey == nil }
+    if let notice = Self.notice(ofRepeated: parsed.problems, in: file) { notices.append(notice) }
     return root
   }
 
-  /// Records a problem. Ansible only warns about a variable that is set twice, so that fails no run.
-  private func add(_ problem: InputProblem, in root: DataNode?, of file: SourceFile) {
-    // A duplicate key has a related location: the first occurrence.
-    guard !problem.related.isEmpty,
-      let key = root?.writtenEntries.first(where: { $0.key.span == problem.span })?.key
-    else { return problems.append(problem) }
-
-    let message =
-      "the intended value of `\(key.text)`, which \(file.path) sets twice (Ansible uses the last)"
-    missingFacts.append(
-      MissingFact(about: "cluster", fact: "variables", message: message, span: key.span))
+  /// Returns the notice for the duplicate keys among these problems. Ansible only warns about them.
+  static func notice(ofRepeated problems: [InputProblem], in file: SourceFile) -> String? {
+    let keys = problems.compactMap(\.duplicateKey).uniqued.map { "`\($0.prefix(60))`" }
+    guard !keys.isEmpty else { return nil }
+    return "\(file.path) sets \(Words.few(keys)) twice; Ansible and haplan use the last value"
   }
 }

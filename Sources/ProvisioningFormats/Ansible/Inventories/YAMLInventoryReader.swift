@@ -10,6 +10,8 @@ package struct YAMLInventoryReader {
   /// The groups, hosts and variables that were read.
   package private(set) var inventory = Inventory()
   package private(set) var problems: [InputProblem] = []
+  /// The mappings that hold the variables of a group or a host.
+  private(set) var variableSpans: [Span] = []
   /// Whether this is the output of `ansible-inventory --list` or a dynamic inventory, which use
   /// lists.
   private var isInventoryListOutput = false
@@ -42,6 +44,7 @@ package struct YAMLInventoryReader {
       case "hosts": readHosts(section.value, of: group)
       case "children": readChildren(section.value, of: group, depth: depth)
       case "vars":
+        variableSpans.append(section.value.span)
         for entry in entries(section.value, "vars", group) {
           inventory.set(Self.variable(entry.key, entry.value), of: group)
         }
@@ -78,6 +81,7 @@ package struct YAMLInventoryReader {
       problems.report("Ansible rejects this host: \(error.message)", key.valueSpan)
       return
     }
+    if let node, node.kind == .mapping { variableSpans.append(node.span) }
     for name in pattern.names {
       if !earlier.contains(name) {
         inventory.add(host: Located(name, key.valueSpan), to: group, port: pattern.port)
