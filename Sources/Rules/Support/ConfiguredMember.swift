@@ -9,6 +9,8 @@ struct ConfiguredMember {
   let flagSet: Int
   /// The member's --name, which may be unknown.
   let name: Fact<String>
+  /// Whether a member list shows that the member has started. It then has data, and ignores its list.
+  let hasStarted: Bool
 
   init?(_ invocation: Invocation, _ view: ClusterView) {
     guard let (flag, set) = invocation.flag(InitialCluster.flag),
@@ -20,12 +22,18 @@ struct ConfiguredMember {
     flagSet = set
     // The default is `DefaultName` in etcd server/embed/config.go.
     name = invocation.text("name", default: "default")
+    hasStarted = view.cluster.etcd.members.contains { member in
+      // Only the member list of a running cluster has IDs.
+      guard member.id != nil, member.isStarted else { return false }
+      let machine = member.node.map { view.cluster.nodes[$0].name }
+      return invocation.machine == machine ?? member.name
+    }
   }
 
+  var state: Fact<String> { invocation.text("initial-cluster-state", default: "new") }
+
   /// Whether the member is known to bootstrap a new cluster.
-  var bootstrapsNewCluster: Bool {
-    invocation.text("initial-cluster-state", default: "new").value == "new"
-  }
+  var bootstrapsNewCluster: Bool { state.value == "new" }
 
   /// The subject of findings on this member's --initial-cluster flag.
   var subject: String { FlagKind.subject(flagSet: flagSet, name: InitialCluster.flag) }

@@ -25,7 +25,7 @@ struct EtcdBootstrapStateWrong: Rule {
       """,
     sources: [
       "etcd server/embed/config.go Validate", "etcd server/config/config.go VerifyJoinExisting",
-    ], supersedes: ["flag-value-invalid"],
+    ], supersedes: ["flag-value-invalid"], stopsComponent: true,
     examples: [
       .bad(
         ExampleText.unit(
@@ -63,6 +63,7 @@ struct EtcdBootstrapStateWrong: Rule {
     violation.label = "expected `new` or `existing`"
     violation.help = "use `new` to bootstrap a cluster, or `existing` to join a running one"
     violation.subject = ElectingComponent.subject(of: invocation)
+    violation.failingInvocations = [invocation]
     violation.additionalSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
 
     // A value such as `New` is valid except for its case or whitespace.
@@ -110,6 +111,7 @@ struct EtcdBootstrapStateWrong: Rule {
       return nil
     }
     violation.subject = ElectingComponent.subject(of: invocation)
+    violation.failingInvocations = [invocation]
     return violation
   }
 }

@@ -3,7 +3,7 @@ import Syntax
 
 struct EtcdInitialClusterMismatch: Rule {
   private static let joiningMemberGrade = Grade.alwaysWarning.only(
-    "a joining member, which uses the list only until it has data")
+    "a member that joins or may have data, after which it ignores the list")
 
   static let about = RuleMetadata(
     name: "etcd-initial-cluster-mismatch", category: .quorum,
@@ -13,7 +13,8 @@ struct EtcdInitialClusterMismatch: Rule {
     rationale: """
       A member exits at startup if its name is not in --initial-cluster, or if the peer URL listed \
       there differs from the one it advertises. Members that bootstrap with different lists compute \
-      different cluster IDs and reject each other.
+      different cluster IDs and reject each other. That includes a first member that lists only \
+      itself, unless the others join it with the state `existing`.
       """,
     remedy: """
       Set the same --initial-cluster on all members of a new cluster, listing each member's name \
@@ -26,6 +27,7 @@ struct EtcdInitialClusterMismatch: Rule {
     supersedes: [
       "conflicting-facts", "etcd-duplicate-peer-url", "etcd-two-members", "flag-value-invalid",
     ],
+    stopsComponent: true,
     fixRisk: "it assumes that the most common value is the intended one",
     examples: [
       .bad(
@@ -45,6 +47,10 @@ struct EtcdInitialClusterMismatch: Rule {
           ["--name=e1", "--initial-cluster=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380"],
           ["--name=e2", "--initial-cluster=⟦e2=http://10.0.0.2:2380,e1=http://10.0.0.7:2380⟧"]),
         file: "etcd.yaml", becomes: "e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380"),
+      .bad(
+        ExampleText.etcdPods(
+          ["--name=e1", list(1)], ["--name=e2", list(1, 2, 3), "--initial-cluster-state=⟦new⟧"]),
+        file: "etcd.yaml"),
       .good(
         ExampleText.etcdPods(
           ["--name=e1", list(1, 2, 3)], ["--name=e2", list(2, 1, 3)], ["--name=e3", list(3, 1, 2)]),
@@ -77,10 +83,10 @@ struct EtcdInitialClusterMismatch: Rule {
     }
 
     // A member with a fault in its own entry would otherwise be reported again as differing.
-    if let violation = InitialClusterComparison().violation(among: validMembers) {
-      violations.append(violation)
-    }
-    return violations
+    let listViolation =
+      InitialClusterComparison().violation(among: validMembers)
+      ?? loneFirstMemberViolation(among: validMembers)
+    return violations + [listViolation].compactMap(\.self)
   }
 
   /// Returns the first fault in one member's flags, without comparing its list with the others.
@@ -99,15 +105,39 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
+  /// Completes the start of a message for a fault that stops a member without data. `ifJoining` is the
+  /// consequence for a member with the state `existing`, if that one starts anyway.
+  private func startupViolation(
+    _ fault: String, of member: ConfiguredMember, at span: Span, ifJoining: String? = nil
+  ) -> Violation {
+    let milderEffect =
+      if let ifJoining, !member.bootstrapsNewCluster {
+        ifJoining
+      } else if member.hasStarted {
+        "will not start if it loses its data"
+      } else {
+        String?.none
+      }
+
+    var violation = Violation(
+      "\(fault) \(milderEffect ?? "will not start")", of: member.title, at: span)
+    if milderEffect == nil {
+      violation.failingInvocations = [member.invocation]
+    } else {
+      violation.grade = Self.joiningMemberGrade
+    }
+    return violation
+  }
+
   private func missingOwnEntryViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
     guard let name = configured.name.value, configured.ownEntry == nil else { return nil }
 
     let names = configured.list.entries.map(\.name.value).joined(separator: ", ")
-    var violation = Violation(
-      "member name \(name) is not in --initial-cluster (\(names)), so etcd will not start",
-      of: configured.title, at: configured.name.span ?? configured.list.span)
+    var violation = startupViolation(
+      "member name \(name) is not in --initial-cluster (\(names)), so etcd", of: configured,
+      at: configured.name.span ?? configured.list.span)
     if configured.name.isStated {
       violation.related = [.init("--initial-cluster set here", at: configured.list.span)]
     }
@@ -153,11 +183,9 @@ struct EtcdInitialClusterMismatch: Rule {
     let advertisedKeys = advertised.urlKeys
     guard advertisedKeys != entry.urls.urlKeys else { return nil }
 
-    var violation = Violation(
-      "\(entry.name.value)'s advertised peer URL differs from --initial-cluster, so it "
-        + (configured.bootstrapsNewCluster ? "will not start" : "cannot join or be reached"),
-      of: configured.title, at: flag.valueSpan)
-    violation.grade = configured.bootstrapsNewCluster ? nil : Self.joiningMemberGrade
+    var violation = startupViolation(
+      "\(entry.name.value)'s advertised peer URL differs from --initial-cluster, so it",
+      of: configured, at: flag.valueSpan, ifJoining: "cannot join or be reached")
     violation.related = entry.urls.map { .init("peer URL of \(entry.name.value)", at: $0.span) }
     violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
     violation.additionalSubjects = entry.urls.map { HostName.urlKey($0.value) }
@@ -193,11 +221,9 @@ struct EtcdInitialClusterMismatch: Rule {
     _ configured: ConfiguredMember, _ nameFlag: (flag: Flag, flagSet: Int),
     from currentName: String, to correctName: String, _ view: ClusterView
   ) -> Violation {
-    var violation = Violation(
-      "the member is named \(currentName) but has the peer URL of \(correctName), so it "
-        + (configured.bootstrapsNewCluster ? "will not start" : "cannot join"),
-      of: configured.title, at: nameFlag.flag.valueSpan)
-    violation.grade = configured.bootstrapsNewCluster ? nil : Self.joiningMemberGrade
+    var violation = startupViolation(
+      "the member is named \(currentName) but has the peer URL of \(correctName), so it",
+      of: configured, at: nameFlag.flag.valueSpan, ifJoining: "cannot join")
     violation.help = "set --name to \(correctName)"
     if configured.bootstrapsNewCluster, !view.isShared(flagSet: nameFlag.flagSet) {
       violation.setFix(
@@ -234,6 +260,34 @@ struct EtcdInitialClusterMismatch: Rule {
     violation.related = [.init("existing member", at: first.span)]
     violation.help = "add every member from `etcdctl member list` to --initial-cluster"
     return violation
+  }
+
+  /// Reports the members that bootstrap a new cluster with a peer that has formed one on its own.
+  private func loneFirstMemberViolation(among members: [ConfiguredMember]) -> Violation? {
+    let new = members.filter(\.bootstrapsNewCluster)
+    for first in new where first.list.entries.count == 1 {
+      guard let entry = first.ownEntry else { continue }
+
+      let others = new.filter { member in
+        !member.hasStarted && member.list.entries.count > 1
+          && member.list.members[entry.name.value] == entry.urls.urlKeys
+      }
+      guard let other = others.first else { continue }
+
+      let names = Words.few(others.map { $0.name.value ?? $0.title })
+      let (verb, pronoun) = others.count == 1 ? ("starts", "it") : ("start", "them")
+      var violation = Violation(
+        "\(names) \(verb) a new etcd cluster, but \(entry.name.value) lists only itself, so it rejects "
+          + "\(pronoun) with a cluster ID mismatch", at: other.state.span ?? other.list.span)
+      violation.grade = Self.joiningMemberGrade
+      violation.related = [.init("the list of \(entry.name.value)", at: first.list.span)]
+      violation.notes = ["a member that already has data is not affected"]
+      violation.help =
+        "set the same --initial-cluster on all members, or add \(names) with `etcdctl member add` and "
+        + "start \(pronoun) with --initial-cluster-state=existing"
+      return violation
+    }
+    return nil
   }
 
   /// Returns whether a peer URL is valid and has an IP address as its host.
