@@ -57,7 +57,7 @@ package struct Assembly {
     _ documents: [Document], options: Options, file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
     // The sort is stable, so the documents of one file keep their reader's order.
-    let all = documents.sorted { $0.file < $1.file }
+    let all = documents.sorted { $0.file < $1.file }.identifiedByBindAddress
     let resolved = resolve(applyingReferences(all, options), options)
     let candidates = removingUnrelated(resolved, options, file).sorted {
       ($0.documents[0].part.anchor, $0.path) < ($1.documents[0].part.anchor, $1.path)

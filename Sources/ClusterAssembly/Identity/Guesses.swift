@@ -12,6 +12,8 @@ struct Guesses {
     var traits = ""
   }
 
+  /// The choices of the merge that this is part of.
+  var choices = PairingChoices()
   private(set) var assumptions: [Located<Assumption>] = []
   /// Whether anything was paired, even without an assumption.
   private(set) var hasPaired = false
@@ -32,20 +34,36 @@ struct Guesses {
     var partners = items.map { item in
       free.firstIndex { isLikely(item.index, $0.index) }.map { free.remove(at: $0) }
     }
-    for index in items.indices where partners[index] == nil && !free.isEmpty {
-      partners[index] = free.removeFirst()
-    }
+    let matters =
+      Self.differ(items, opposite: candidates) && Self.differ(candidates, opposite: items)
+    let unpaired = items.indices.filter { partners[$0] == nil }
+    let chosen = matters ? choosePartners(for: unpaired.map { items[$0] }, among: free) : free
+    for (index, partner) in zip(unpaired, chosen) { partners[index] = partner }
 
     let pairs = zip(items, partners).compactMap { item, partner in partner.map { (item, $0) } }
     guard !pairs.isEmpty else { return [] }
 
     hasPaired = true
-    let matters =
-      Self.differ(items, opposite: candidates) && Self.differ(candidates, opposite: items)
     if isAlwaysStated || matters {
       assumptions.append(Located(assumption(pairs.map(\.0.name), pairs.map(\.1.name)), span))
     }
     return pairs.map { ($0.index, $1.index) }
+  }
+
+  /// Returns a candidate for each item, while there are any. In a first merge, those are the first ones.
+  func choosePartners(for items: [Item], among candidates: [Item]) -> [Item] {
+    // If the items are alike, it matters only which candidates are taken, and not in which order.
+    let areAlike = items.allSatisfy { $0.traits == items[0].traits }
+    var free = candidates
+    var partners: [Item] = []
+    for stillNeeded in (0..<min(items.count, candidates.count)).reversed() {
+      let options = free.indices.dropLast(areAlike ? stillNeeded : 0).uniqued { free[$0].traits }
+      guard let index = choices.choose(from: options) else { break }
+
+      partners.append(free.remove(at: index))
+      if areAlike { free.removeFirst(index) }
+    }
+    return partners
   }
 
   mutating func assume(_ assumption: Assumption, at span: Span) {

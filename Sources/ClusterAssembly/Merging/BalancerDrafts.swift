@@ -34,6 +34,7 @@ struct BalancerDrafts {
   ) {
     let sources = Self.sources(in: documents, machines: machines)
     all = sources.configured
+    guesses.choices = machines.guesses.choices
     mergeKeepalivedIntoProxies(endpoint: endpoint)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }

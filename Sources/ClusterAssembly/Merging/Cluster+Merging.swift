@@ -21,13 +21,15 @@ extension Cluster {
   /// on the earlier ones, and appends its conflicts and assumptions to theirs.
   ///
   /// `machines` are the control-plane nodes to assume if no document gives their number. With
-  /// `assumesDefaults`, a missing datastore is assumed to be stacked etcd.
+  /// `assumesDefaults`, a missing datastore is assumed to be stacked etcd. `choices` decide the guessed pairings.
   convenience init(
     merging documents: [Document], name: ClusterName, formerName: ClusterName? = nil,
     assuming machines: AssumedMachines?,
-    assumesDefaults: Bool = false, file: @escaping @Sendable (FileID) -> SourceFile?
+    assumesDefaults: Bool = false, choices: PairingChoices = PairingChoices(),
+    file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
-    var builder = ClusterBuilder(documents: documents, assumesDefaults: assumesDefaults, file: file)
+    var builder = ClusterBuilder(
+      documents: documents, assumesDefaults: assumesDefaults, choices: choices, file: file)
     builder.resolveMachines(assuming: machines)
     let endpointInFiles = builder.resolveEndpoint()
     let endpoint = builder.declaredEndpoint(overriding: endpointInFiles)
@@ -64,6 +66,17 @@ extension Cluster {
         file: file)
     }
 
+    @Sendable func mergeWithOtherPairings() -> AnySequence<Cluster> {
+      let choices = PairingChoices()
+      func merge() -> Cluster {
+        Cluster(
+          merging: documents, name: name, assuming: machines, assumesDefaults: assumesDefaults,
+          choices: choices, file: file)
+      }
+      let all = sequence(first: merge()) { _ in choices.advance() ? merge() : nil }
+      return AnySequence(all.dropFirst().prefix(PairingChoices.limit))
+    }
+
     self.init(
       name: name.text, stated: stated, anchor: builder.anchor, files: builder.files,
       formats: documents.map(\.part.format).uniqued, kubernetesVersion: kubernetesVersion,
@@ -76,7 +89,8 @@ extension Cluster {
       flagSets: builder.flagSets, invocations: components.commands.map(\.invocation),
       machineGroups: builder.machineGroups, levels: levels,
       missingFacts: builder.missingFacts + missingForRequirements,
-      conflicts: builder.conflicts, supposed: needsDefaults ? mergeWithDefaults : nil)
+      conflicts: builder.conflicts, supposed: needsDefaults ? mergeWithDefaults : nil,
+      otherPairings: choices.hasAlternatives ? mergeWithOtherPairings : nil)
   }
 }
 
@@ -157,6 +171,7 @@ extension ClusterBuilder {
     assumeForwarding(of: components.endpointAddress, to: components.balancers)
     assumeOwnNetwork(of: components.etcd)
     assumeEtcdServers(of: components.apiServers, components.etcd)
+    assumeEndpoint(for: components.commands, components.apiServers)
   }
 
   /// Adds the facts that refer to merged components, such as their health and the etcd leader's name.

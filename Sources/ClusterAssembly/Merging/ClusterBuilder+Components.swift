@@ -104,7 +104,7 @@ extension ClusterBuilder {
     if let missingOrUnknown = meaningOfAbsentEtcdServers(in: invocation, node: node) {
       return EtcdServers(source: missingOrUnknown, span: invocation.anchor, endpoints: [])
     }
-    return matcher.defaultServers(node: node)
+    return matcher.defaultServers(node: node, isRunning: hasLiveOutput)
   }
 
   /// Explains an absent `--etcd-servers`: `.unknown` if part of the command line could not be read, and
@@ -124,17 +124,43 @@ extension ClusterBuilder {
   func buildControllerInstances(
     _ component: Component, _ commands: [Command], _ apiServers: [APIServer]
   ) -> [ControllerInstance] {
-    let path = documents.firstResult { $0.part.connections[component] }?.value ?? .local
+    let path = statedPath(of: component)
     return commands.compactMap { node, invocation -> ControllerInstance? in
       guard let node, invocation.component == component else { return nil }
       let asked = server(askedBy: invocation, on: node)
       let foreign = asked.node.flatMap { other in
         other == node ? nil : apiServers.firstIndex { $0.node == other }
       }
+      let needsEndpoint = isAssumedToUseEndpoint((node, invocation), apiServers)
       return ControllerInstance(
-        name: nodes[node].name, node: node, invocation: invocation, path: asked.path ?? path,
+        name: nodes[node].name, node: node, invocation: invocation,
+        path: asked.path ?? path ?? (needsEndpoint ? .endpoint : .local),
         remoteAPIServer: foreign)
     }
+  }
+
+  /// Records the assumption about the controller managers and schedulers without a local API server.
+  mutating func assumeEndpoint(for commands: [Command], _ apiServers: [APIServer]) {
+    let remote = commands.filter { isAssumedToUseEndpoint($0, apiServers) }.compactMap(\.node)
+    guard let first = remote.first else { return }
+
+    let names = remote.uniqued.sorted().map { nodes[$0].name }
+    guesses.append(Located(.noLocalAPIServer(nodes: names), nodes[first].span))
+  }
+
+  /// Returns whether no file says which API server a controller manager or a scheduler uses, and its node has
+  /// none. In a running cluster, such a node has more likely lost its API server.
+  private func isAssumedToUseEndpoint(_ command: Command, _ apiServers: [APIServer]) -> Bool {
+    guard let node = command.node, command.invocation.component.electsLeader,
+      !apiServers.isEmpty, !apiServers.contains(where: { $0.node == node })
+    else { return false }
+
+    return !hasLiveOutput && statedPath(of: command.invocation.component) == nil
+      && server(askedBy: command.invocation, on: node).path == nil
+  }
+
+  private func statedPath(of component: Component) -> ControllerInstance.Path? {
+    documents.firstResult { $0.part.connections[component] }?.value
   }
 
   /// Returns the target of `--master`, which overrides the kubeconfig: one node's API server, or

@@ -29,12 +29,33 @@ extension ClusterBuilder {
   /// Fills the table of machines: first from what the documents state, and then by guessing.
   mutating func gatherNodes() {
     machines = MachineTable(documents)
+    machines.guesses.choices = choices
+    distributeListedDomains()
     machines.pairUnmatchedMachines(of: documents)
     if nodesStatedAt != nil, machines.records.first?.naming == .placeholder {
       for hosts in listsOfNodeHosts { machines.nameCountedNodes(after: hosts) }
     }
     conflicts += machines.conflicts
     placeByGroups()
+  }
+
+  /// Hands out again the failure domains that a description pairs with its nodes by their order, so that
+  /// other merges try other orders. A first merge keeps them as they are.
+  private mutating func distributeListedDomains() {
+    let lists = documents.flatMap(\.part.stated.guesses).filter(\.value.isPairing).map(\.span)
+    for list in lists {
+      let domains = nodes.map(\.domains)
+      let levels = Set(domains.joined().filter { list.overlaps($0.span) }.map(\.level))
+      let listed = domains.map { $0.filter { levels.contains($0.level) } }
+      let owners = nodes.indices.filter { !listed[$0].isEmpty }
+      let places = owners.map { Guesses.Item(index: $0, name: "", traits: listed[$0].traits) }
+
+      let chosen = machines.guesses.choosePartners(for: owners.map(machines.item), among: places)
+      for (node, place) in zip(owners, chosen) where node != place.index {
+        let stated = domains[node].filter { !levels.contains($0.level) }
+        machines.setDomains(stated + listed[place.index], of: node)
+      }
+    }
   }
 
   /// Adds the failure domains that only Terraform knows, or else reports that they were not evaluated.

@@ -31,10 +31,12 @@ struct ClusterBuilder {
 
   /// Whether default assumptions replace the missing facts.
   let assumesDefaults: Bool
+  let choices: PairingChoices
   let file: (FileID) -> SourceFile?
 
   init(
-    documents: [Document], assumesDefaults: Bool, file: @escaping @Sendable (FileID) -> SourceFile?
+    documents: [Document], assumesDefaults: Bool, choices: PairingChoices,
+    file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
     let (documents, guesses) = DomainNames.resolve(
       in: documents.map(\.withoutUnfilledValues).withEtcdAnswersCompared.joinedByNode
@@ -43,6 +45,7 @@ struct ClusterBuilder {
     self.guesses = guesses
     self.documents = documents
     self.assumesDefaults = assumesDefaults
+    self.choices = choices
     self.file = file
 
     conflicts = documents.flatMap { $0.part.conflicts }

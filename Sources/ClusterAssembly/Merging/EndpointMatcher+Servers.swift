@@ -58,13 +58,16 @@ extension EndpointMatcher {
     return EtcdServers(source: source, span: policy.span, endpoints: endpoints)
   }
 
-  /// Assumes the local member for stacked etcd, and all members otherwise.
-  func defaultServers(node: Int?) -> EtcdServers {
+  /// Assumes the local member for stacked etcd, and all members otherwise, or if the node has none. If the
+  /// cluster `isRunning`, such a node has more likely lost its member, so it gets no others.
+  func defaultServers(node: Int?, isRunning: Bool) -> EtcdServers {
     let hasLocalMember = node != nil && etcd.members.contains { $0.node == node }
     let isStacked = etcd.topology.map { $0.value == .stacked } ?? hasLocalMember
+    let needsRemoteMembers = node != nil && !hasLocalMember && !isRunning
+    let policy: EndpointPolicy = isStacked && !needsRemoteMembers ? .local : .all
     return EtcdServers(
       source: .assumed, span: nil,
-      endpoints: endpoints(isStacked ? .local : .all, of: node, at: etcd.anchor))
+      endpoints: endpoints(policy, of: node, at: etcd.anchor))
   }
 
   /// Returns whether the endpoints may match no member only because no member's address is known.

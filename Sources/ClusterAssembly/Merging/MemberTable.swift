@@ -57,6 +57,7 @@ struct MemberTable {
 
   init(_ sources: [MemberSource], machines: MachineTable) {
     self.machines = machines
+    guesses.choices = machines.guesses.choices
     for source in sources { add(source) }
   }
 

@@ -42,8 +42,7 @@ extension ClusterBuilder {
       return
     }
     guard mayHaveMore else { return }
-    adoptReferencedNodes(
-      provisioned: assumed?.isFromProvisioner == true ? assumed?.zones.count : nil)
+    adoptReferencedNodes(assuming: assumed)
     let seen = nodes.filter(\.isControlPlane)
     seenNodeCount = seen.count
     let isConfirmed = declaration?.confirmsCount == true && !seen.isEmpty
@@ -106,11 +105,14 @@ extension ClusterBuilder {
 
   // MARK: Nodes that other files refer to
 
-  /// `provisioned` is the number of machines that Terraform creates, if it is known.
-  private mutating func adoptReferencedNodes(provisioned: Int?) {
+  /// `assumed` has the number of nodes that the user states or that Terraform creates, if it is known.
+  private mutating func adoptReferencedNodes(assuming assumed: AssumedMachines?) {
     var referenced = referencedMachines()
+    if let assumed, !assumed.isFromProvisioner {
+      referenced = removingEtcdOnlyMachines(from: referenced, toLeave: assumed.zones.count)
+    }
     // A backend can outlive its machine, so backends alone do not outvote Terraform.
-    if let provisioned, referenced.count > provisioned {
+    if let assumed, assumed.isFromProvisioner, referenced.count > assumed.zones.count {
       referenced = referenced.filter(\.hasNonBalancerSource)
     }
     machines.adopt(referenced, standIns: standIns, runEtcd: !isDeclaredExternal)
@@ -120,6 +122,23 @@ extension ClusterBuilder {
     for place in (counted ?? []).dropFirst(nodes.count(where: \.isControlPlane)) {
       addUnnamedNode(at: place.span)
     }
+  }
+
+  /// Removes the machines whose only files are etcd's, if the user's count has no room for them. Otherwise
+  /// they are assumed to be nodes whose other files were not copied.
+  private func removingEtcdOnlyMachines(from referenced: [ReferencedMachine], toLeave count: Int)
+    -> [ReferencedMachine]
+  {
+    func runsOnlyEtcd(_ machine: ReferencedMachine) -> Bool {
+      guard let index = machines[machine.host.value] else { return false }
+      return !nodes[index].isControlPlane && !machines.lacksFiles(index)
+        && machine.balancers.isEmpty
+    }
+    let others = referenced.filter { !runsOnlyEtcd($0) }
+    let newCount = others.count { machine in
+      machines[machine.host.value].map { !nodes[$0].isControlPlane } ?? true
+    }
+    return nodes.count(where: \.isControlPlane) + newCount >= count ? others : referenced
   }
 
   /// Gives nodes without an address that of the etcd member with the same name.

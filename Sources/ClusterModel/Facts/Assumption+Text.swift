@@ -17,6 +17,10 @@ extension Assumption {
     case .datastoreStaysUp(let name): "\(name) stays available"
     case .stackedEtcd: "etcd runs on each control-plane node"
     case .allEtcdEndpoints: "every API server lists all etcd members in --etcd-servers"
+    case .noLocalEtcdMember(let nodes):
+      "--etcd-servers lists all members on \(Words.few(nodes)), where no member runs"
+    case .noLocalAPIServer(let nodes):
+      "the components on \(Words.few(nodes)), where no API server runs, use the control-plane endpoint"
     case .clientAccess(let gap): gap.message
     case .sharedAddress(let names):
       "\(names.isEmpty ? "the load balancers" : Words.listed(names)) share a VIP or a DNS name"

@@ -16,6 +16,10 @@ public enum Assumption: Hashable, Sendable {
   case stackedEtcd
   /// Every API server lists all etcd members.
   case allEtcdEndpoints
+  /// The API servers on these nodes, which have no member of a stacked etcd, list all members.
+  case noLocalEtcdMember(nodes: [String])
+  /// The controller managers and schedulers on these nodes, which have no API server, use the endpoint.
+  case noLocalAPIServer(nodes: [String])
   /// Clients reach the API servers although a fact about their path is missing.
   case clientAccess(MissingFact)
   /// One address leads to these load balancers. The list is empty if the input does not name them.
@@ -110,6 +114,16 @@ public enum Assumption: Hashable, Sendable {
 }
 
 extension Assumption {
+  /// Whether the assumption pairs machines, addresses or failure domains by their order.
+  public var isPairing: Bool {
+    switch self {
+    case .endpointsInOrder, .sameMachines, .membersOnNodes, .countedInOrder, .backendsAreAPIServers,
+      .sameOrder, .evenSpread(_, ofNamedMachines: true):
+      true
+    default: false
+    }
+  }
+
   /// Whether a declared list of load balancers replaces the assumption.
   public var isAboutFoundBalancers: Bool {
     switch self {

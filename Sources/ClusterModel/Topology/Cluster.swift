@@ -34,6 +34,8 @@ public final class Cluster: Sendable {
   public let controlPlaneStatedAt: Span?
   /// Builds `supposed`. It is not stored, because it would double the memory that a cluster needs.
   private let makeSupposed: (@Sendable () -> Cluster)?
+  /// Builds `otherPairings`.
+  private let makePairings: (@Sendable () -> AnySequence<Cluster>)?
   /// The main etcd cluster.
   public let etcd: EtcdCluster
   /// The etcd clusters of `--etcd-servers-overrides`.
@@ -76,7 +78,8 @@ public final class Cluster: Sendable {
     schedulers: [ControllerInstance], balancers: [LoadBalancer], commonAPIServer: APIServer?,
     flagSets: [FlagSet], invocations: [Invocation], machineGroups: [MachineGroup],
     levels: [String], missingFacts: [MissingFact], conflicts: [Conflict],
-    supposed: (@Sendable () -> Cluster)?, refused: [Invocation] = []
+    supposed: (@Sendable () -> Cluster)?, otherPairings: (@Sendable () -> AnySequence<Cluster>)?,
+    refused: [Invocation] = []
   ) {
     self.name = name
     self.stated = stated
@@ -103,6 +106,7 @@ public final class Cluster: Sendable {
     self.controlPlaneBasis = controlPlaneBasis
     self.controlPlaneStatedAt = controlPlaneStatedAt
     makeSupposed = supposed
+    makePairings = otherPairings
     self.nodes = nodes
     self.etcd = etcd
     self.apiServers = apiServers
@@ -150,6 +154,9 @@ public final class Cluster: Sendable {
   /// Builds a hypothetical version with three control-plane nodes or stacked etcd, if `hasSupposed`.
   public func supposed() -> Cluster? { makeSupposed?() }
 
+  /// The versions in which the guesses about which machine is which turn out differently, built one at a time.
+  public var otherPairings: AnySequence<Cluster> { makePairings?() ?? AnySequence([]) }
+
   /// Returns the command lines of one component.
   public func invocations(of component: Component) -> [Invocation] {
     switch component {
@@ -194,7 +201,7 @@ public final class Cluster: Sendable {
 extension Cluster {
   /// Returns a copy with some machines, components or load balancers replaced. The `endpointNode`
   /// closure maps the old index of the endpoint's node to the new one, and `supposed` changes the
-  /// hypothetical version when that is built.
+  /// hypothetical version and the other pairings when those are built.
   public func with(
     nodes: [Node]? = nil, etcd: EtcdCluster? = nil, overrides: [EtcdCluster]? = nil,
     apiServers: [APIServer]? = nil, controllerManagers: [ControllerInstance]? = nil,
@@ -206,6 +213,14 @@ extension Cluster {
   ) -> Cluster {
     var makeSupposed = makeSupposed
     if let make = makeSupposed, let supposed { makeSupposed = { supposed(make()) } }
+
+    // The other pairings come from the files, so they lack any change to the machines.
+    let keepsMachines = nodes == nil && etcd == nil && apiServers == nil && balancers == nil
+    var makePairings = keepsMachines ? makePairings : nil
+    if let make = makePairings, let supposed {
+      makePairings = { AnySequence(make().lazy.map(supposed)) }
+    }
+
     return Cluster(
       name: name, stated: stated ?? self.stated, anchor: anchor, files: files ?? self.files,
       formats: formats,
@@ -220,7 +235,7 @@ extension Cluster {
       commonAPIServer: commonAPIServer, flagSets: flagSets ?? self.flagSets,
       invocations: invocations ?? self.invocations,
       machineGroups: machineGroups, levels: levels ?? self.levels, missingFacts: missingFacts,
-      conflicts: conflicts ?? self.conflicts, supposed: makeSupposed,
+      conflicts: conflicts ?? self.conflicts, supposed: makeSupposed, otherPairings: makePairings,
       refused: refused ?? self.refused)
   }
 }

@@ -29,6 +29,13 @@ public struct ControllerInstance: Sendable {
 }
 
 extension Cluster {
+  /// Returns the route of a component's instances. One without a local API server has no choice, so the
+  /// others decide.
+  public func path(of electors: [ControllerInstance]) -> ControllerInstance.Path? {
+    let withChoice = electors.first { elector in apiServers.contains { $0.node == elector.node } }
+    return (withChoice ?? electors.first)?.path
+  }
+
   /// Returns the index of the only API server that an instance connects to, or `nil` if it uses the
   /// endpoint or has no API server.
   public func server(of elector: ControllerInstance) -> Int? {

@@ -55,7 +55,16 @@ extension TopologyEditor {
     // listed none.
     apiServers = zip(apiServers, own).map { server, isLocal in
       let listed = server.servers.members
-      let isNewcomer = listed.isEmpty && controlPlaneNode != nil && server.node == controlPlaneNode
+      let isOwnNode = controlPlaneNode != nil && server.node == controlPlaneNode
+      // With stacked etcd, the default changes from all members to the local one.
+      if isOwnNode, server.servers.source == .assumed, cluster.etcd.topology?.value == .stacked {
+        let local = EtcdEndpoint(text: Located(name, span), member: new)
+        return APIServer(
+          name: server.name, node: server.node, invocation: server.invocation,
+          servers: server.servers.with([local]))
+      }
+
+      let isNewcomer = listed.isEmpty && isOwnNode
       return isNewcomer || voters.isSubset(of: listed) && !isLocal
         ? server.listing([new]) : server
     }

@@ -39,10 +39,21 @@ extension Cluster {
     return assumptions
   }
 
+  /// The API servers that are assumed to list all members, although no member runs on their nodes.
+  var serversAssumedRemote: [APIServer] {
+    apiServers.filter { server in
+      server.servers.source == .assumed && !server.servers.members.isEmpty
+        && !etcd.members.contains { $0.node == server.node }
+    }
+  }
+
   /// The assumption that the API servers without `--etcd-servers` list every member, if it is made.
   private var assumedEtcdServers: Assumption? {
-    // With stacked etcd, only the local member is assumed, which cannot overstate the tolerance.
-    guard etcd.topology?.value != .stacked else { return nil }
+    // With stacked etcd, the local member is assumed if there is one, which cannot overstate the tolerance.
+    if etcd.topology?.value == .stacked {
+      let nodes = serversAssumedRemote.map(\.name)
+      return nodes.isEmpty ? nil : .noLocalEtcdMember(nodes: nodes)
+    }
 
     let assumesEveryMember = apiServers.contains { apiServer in
       guard apiServer.servers.source == .assumed else { return false }

@@ -89,7 +89,10 @@ extension Assessment {
       }
       if server.servers.source == .assumed {
         let isStacked = cluster.etcd.topology?.value == .stacked
-        let members = isStacked ? "only its local etcd member" : "every etcd member"
+        let local =
+          cluster.serversAssumedRemote.isEmpty
+          ? "only its local etcd member" : "its local etcd member, or every member if it has none"
+        let members = isStacked ? local : "every etcd member"
         return gap(
           .etcdEndpoints,
           "assumed that each API server uses \(members)",

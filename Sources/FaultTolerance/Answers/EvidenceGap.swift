@@ -48,7 +48,9 @@ extension EvidenceGap {
       .sharedLeaseFlags, .secondsWithoutUnit, .keyIsRequirement, .existingBalancer, .layer2Network,
       .dumpIsCurrent:
       return nil
-    case .allEtcdEndpoints where isSpec, .sharedAddress where cluster.listsBalancers: return nil
+    case .allEtcdEndpoints where isSpec, .noLocalEtcdMember where isSpec,
+      .noLocalAPIServer where isSpec, .sharedAddress where cluster.listsBalancers:
+      return nil
     // Every other pairing gives the same result.
     case .backendsAreAPIServers where cluster.hasOneBackendForEachUnaddressedNode,
       .sameOrder where cluster.hasInterchangeableMachines:
@@ -82,8 +84,9 @@ extension EvidenceGap {
       (reach, step) = (
         .topology, "list the nodes and the etcd members with all their addresses in a spec"
       )
-    case .allEtcdEndpoints, .otherEtcdServers, .sharedConfig:
+    case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers, .sharedConfig:
       (reach, step) = (.topology, "add the manifest or unit of each node's kube-apiserver")
+    case .noLocalAPIServer: (reach, step) = (.topology, "set `connectsTo` in a spec")
     case .configuresHosts:
       (reach, step) = (.topology, "list both files as one entry \(Self.inConfig)")
     case .sharedAddress, .everyNodeHoldsVIP, .taskRuns:

@@ -1,7 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Keeps a requirement from being met by the model's assumptions, or by values that a fix made up.
+/// Keeps a requirement from being met by the model's assumptions or by values that a fix made up, and from
+/// failing by a guess.
 extension Assessment {
   /// Downgrades an outcome of `met` that the input does not fully support. It becomes `notProven` if it
   /// rests on a guess, or gets a scope such as "for clients inside the cluster only". `failures` is `nil`
@@ -33,6 +34,16 @@ extension Assessment {
     }
     let decisive = madeUp.filter { affects($0.value, service: service, failures: failures) }
     return decisive.isEmpty ? outcome : outcome.unproven(because: .madeUpValues(decisive))
+  }
+
+  /// Returns the guess about which machine is which that causes a failure, or `nil` if the cluster `fails`
+  /// under every pairing.
+  package func guessBehindFailure(where fails: (Assessment) -> Bool) -> EvidenceGap? {
+    let pairings = cluster.stated.guesses.map(\.value).filter(\.isPairing)
+    guard let gap = pairings.firstResult({ EvidenceGap($0, in: cluster) }) else { return nil }
+
+    let alwaysFails = cluster.otherPairings.allSatisfy { fails(Assessment($0, without: gone)) }
+    return alwaysFails ? nil : gap
   }
 
   /// Returns the first guess or missing fact without which the service might not survive the failures.

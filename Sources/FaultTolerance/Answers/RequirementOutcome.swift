@@ -106,6 +106,14 @@ package struct RequirementOutcome: Sendable {
     }
   }
 
+  /// Whether a requirement to survive failures is broken without any.
+  package var isAlreadyDown: Bool {
+    switch kind {
+    case .survive(_, let survival), .maintenance(_, let survival): survival == .fails(witness: [])
+    default: false
+    }
+  }
+
   /// The components that take longer to fail over than this requirement allows.
   package var slowComponents: [Component] {
     guard case .takeover(let limit, let latest) = kind else { return [] }
@@ -171,11 +179,14 @@ extension Assessment {
     ofSurviving failures: [Requirements.Failures], service: Service, at span: Span,
     kind: (Survival) -> RequirementOutcome.Kind
   ) -> RequirementOutcome {
-    var survival = survives(failures, service: service)
-    if case .unknown = survival,
-      let witness = outageInAnyPlacement(within: failures, service: service)
+    var survival = survivesInAnyPlacement(failures, service: service)
+    if survival.status == .notMet,
+      let gap = guessBehindFailure(where: {
+        $0.survivesInAnyPlacement(failures, service: service).status == .notMet
+      })
     {
-      survival = .fails(witness: witness)
+      return RequirementOutcome(kind: kind(survival), status: .notMet, span: span)
+        .unproven(because: .gap(gap))
     }
 
     // If the list of load balancers may be incomplete, `survives` assumes that clients get through.
@@ -190,15 +201,38 @@ extension Assessment {
     return limitingToEvidence(outcome, of: service, failures: failures)
   }
 
+  /// Returns the result of `survives`, or a failure if that is unknown but holds wherever the machines are.
+  private func survivesInAnyPlacement(_ failures: [Requirements.Failures], service: Service)
+    -> Survival
+  {
+    let survival = survives(failures, service: service)
+    guard case .unknown = survival,
+      let witness = outageInAnyPlacement(within: failures, service: service)
+    else { return survival }
+    return .fails(witness: witness)
+  }
+
   private func outcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
+    let outcome = modeledOutcome(ofUnavailability: limit)
+    if outcome.status == .notMet,
+      let gap = guessBehindFailure(where: {
+        $0.modeledOutcome(ofUnavailability: limit).status == .notMet
+      })
+    {
+      return outcome.unproven(because: .gap(gap))
+    }
+    return limitingToEvidence(outcome, of: .apiWrite, failures: nil)
+  }
+
+  /// Returns the outcome that the model gives, whatever guesses it rests on.
+  private func modeledOutcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
     let status = status(of: .apiWrite)
     let expected = status == .works ? unavailability(of: .apiWrite) : nil
     let isMet: Bool? = status == .down ? false : expected.map { $0 <= limit.value }
 
-    let outcome = RequirementOutcome(
+    return RequirementOutcome(
       kind: .availability(limit: limit.value, expected: expected),
       status: .init(isMet: isMet), span: limit.span)
-    return limitingToEvidence(outcome, of: .apiWrite, failures: nil)
   }
 
   private func outcome(ofTakeover limit: Located<Int64>) -> RequirementOutcome {

@@ -149,7 +149,7 @@ package struct SpecBuilder {
     for (key, component) in Component.sectionKeys {
       var settings = SpecMap()
       let electors = component == .scheduler ? cluster.schedulers : cluster.controllerManagers
-      if component.electsLeader, electors.first?.path == .endpoint {
+      if component.electsLeader, cluster.path(of: electors) == .endpoint {
         settings.add("connectsTo", ControllerInstance.Path.endpoint.rawValue)
       }
       settings.add("flags", flags.commonFlags(component))

@@ -124,11 +124,11 @@ struct SettingChanges {
     for (component, instances) in [
       (Component.controllerManager, cluster.controllerManagers), (.scheduler, cluster.schedulers),
     ] {
-      guard let first = instances.first else { continue }
+      guard let path = cluster.path(of: instances) else { continue }
       facts.append(
         (
           "the kubeconfig of \(component.program)",
-          first.path == .endpoint ? "the endpoint" : "its local API server"
+          path == .endpoint ? "the endpoint" : "its local API server"
         ))
     }
     facts += cluster.overrides.map {

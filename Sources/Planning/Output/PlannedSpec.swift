@@ -226,8 +226,8 @@ package struct PlannedSpec {
     }
     part.stated.maintenance.declaredBackup = existing.backup
     part.stated.maintenance.certificates = existing.certificates
-    part.connections[.controllerManager] = located(existing.controllerManagers.first?.path)
-    part.connections[.scheduler] = located(existing.schedulers.first?.path)
+    part.connections[.controllerManager] = located(existing.path(of: existing.controllerManagers))
+    part.connections[.scheduler] = located(existing.path(of: existing.schedulers))
     for var webhook in existing.stated.webhooks {
       webhook.replicas = webhook.replicas?.map(replica)
       part.stated.webhooks.append(webhook)

@@ -237,7 +237,7 @@ extension Assumption {
   /// Returns whether this assumption was made in place of the missing fact.
   fileprivate func fills(_ gap: MissingFact, of assessment: Assessment) -> Bool {
     switch self {
-    case .allEtcdEndpoints, .otherEtcdServers: gap.topic == .etcdEndpoints
+    case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers: gap.topic == .etcdEndpoints
     case .datastoreStaysUp: gap.topic == .datastore
     case .clientAccess(let missing): missing.message == gap.message
     case .sharedAddress, .localProxies, .balancersFound: gap == assessment.missingClientAccessFact
