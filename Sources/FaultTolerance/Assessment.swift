@@ -31,13 +31,18 @@ package final class Assessment {
   /// The cached results of the worst-case model for each failure domain level.
   private var worstCaseToleranceCaches: [FailureClass: ClassToleranceCache] = [:]
   private var worstCaseModels: [Set<String>: SystemModel] = [:]
-  private var singlePoints: [Service: [Element]] = [:]
+  private var singlePoints: [Service: SinglePointsOfFailure] = [:]
   /// The probability of each base event. See `chances(for:)`.
   private(set) lazy var chances = assumedProbabilities
   private var probabilities: [FormulaProbability] = []
   /// The assessment after the startup failures are fixed; `nil` if the control plane is not down,
   /// or would still not be up.
   package private(set) lazy var onceStarted = findOnceStarted()
+  /// The assessment in which every component starts, whatever its status is then.
+  package var withoutStartupFailures: Assessment {
+    guard cluster.hasStartupFailure else { return self }
+    return onceStarted ?? Assessment(cluster.withoutStartupFailures, rules: rules)
+  }
   /// The assessment of `Cluster.corrected`; `nil` if there is nothing to correct.
   package private(set) lazy var corrected = cluster.corrected.map { Assessment($0, rules: rules) }
   /// The assessment under default assumptions for the missing facts; `nil` if none are needed.
@@ -181,20 +186,17 @@ package final class Assessment {
     return cache.diagram(of: formula)
   }
 
-  /// Returns a service's single points of failure by class and name, or `nil` if it is not known to
-  /// be up.
-  package func singlePointsOfFailure(of service: Service) -> [Element]? {
-    status(of: service) == .works ? certainSinglePoints(of: service) : nil
-  }
-
-  /// Returns the elements whose loss alone takes a service down, whatever is unknown. If its status is
-  /// unknown, there may be others. A service that is down has none.
-  package func certainSinglePoints(of service: Service) -> [Element] {
-    if status(of: service) == .down { return [] }
+  /// Returns a service's single points of failure. If its status is unknown, there may be others.
+  package func singlePointsOfFailure(of service: Service) -> SinglePointsOfFailure {
     if let known = singlePoints[service] { return known }
 
-    let causes = model.formulas.singlePointsOfFailure(of: model.downCondition(of: service))
-    let points = causes.isEmpty ? [] : model.classes.flatMap { $0.elements(of: causes) }
+    let status = status(of: service)
+    let causes =
+      status == .down
+      ? [] : model.formulas.singlePointsOfFailure(of: model.downCondition(of: service))
+    let points = SinglePointsOfFailure(
+      certain: causes.isEmpty ? [] : model.classes.flatMap { $0.elements(of: causes) },
+      isComplete: status == .works)
     singlePoints[service] = points
     return points
   }

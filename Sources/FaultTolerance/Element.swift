@@ -63,3 +63,10 @@ extension Words {
     return (isRepeated ? "" : noun + " ") + listed(names, "or")
   }
 }
+
+extension FailureClass {
+  /// The components of which one replica is enough.
+  package static let replicated: [FailureClass] = [
+    .apiServer, .controllerManager, .scheduler, .loadBalancer,
+  ]
+}

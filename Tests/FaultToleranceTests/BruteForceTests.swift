@@ -29,8 +29,9 @@ import Testing
       for (index, service) in Service.allCases.enumerated() {
         let found = assessment.singlePointsOfFailure(of: service)
         let works = assessment.status(of: service) == .works
+        #expect(found.isComplete == works)
         #expect(
-          found?.map(\.label) == (works ? singlePoints[index] : nil),
+          found.certain.map(\.label) == (works ? singlePoints[index] : []),
           "cluster \(round), \(service)")
       }
     }

@@ -31,7 +31,7 @@ import Testing
       controlPlane: {count: 3, apiServer: {flags: {profiling: "false"}}}
       etcd: stacked
       """
-    #expect(Assessment(cluster(spec)).singlePointsOfFailure(of: .apiWrite) == [])
+    #expect(Assessment(cluster(spec)).singlePointsOfFailure(of: .apiWrite).known == [])
   }
 
   /// cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand.
@@ -41,9 +41,9 @@ import Testing
         + "controlPlaneEndpoint: api.lab:6443\netcd: {local: {extraArgs: {\(arguments)}}}\n"
     }
     let open = assessment(kubeadm("quota-backend-bytes: \"1\""), Self.nodes)
-    #expect(open.singlePointsOfFailure(of: .apiWrite)?.isEmpty == true)
+    #expect(open.singlePointsOfFailure(of: .apiWrite).known?.isEmpty == true)
     let one = assessment(kubeadm("advertise-client-urls: \"https://10.0.0.1:2379\""), Self.nodes)
-    #expect(one.singlePointsOfFailure(of: .apiWrite)?.isEmpty == false)
+    #expect(one.singlePointsOfFailure(of: .apiWrite).known?.isEmpty == false)
   }
 
   @Test func `kubeadm's etcd settings override the sealos defaults`() throws {

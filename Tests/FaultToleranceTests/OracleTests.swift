@@ -30,7 +30,9 @@ import Testing
     #expect(figures.map { $0?.guaranteed } == [1, 1, 1, 2, 0])
     #expect(figures.map { $0?.bestCase } == [1, 1, 1, 2, 0])
     #expect(
-      assessment.singlePointsOfFailure(of: .apiWrite) == ["load-balancer:lb-1", "machine:lb-1"])
+      assessment.singlePointsOfFailure(of: .apiWrite).known == [
+        "load-balancer:lb-1", "machine:lb-1",
+      ])
   }
 
   @Test func `load balancers in two zones give the exact unavailability`() throws {

@@ -22,7 +22,7 @@ import Testing
     let assessment = Assessment(Self.kubeadm("controlPlaneEndpoint: k8s.example:6443\n"))
     for service in Service.allCases {
       #expect(assessment.status(of: service).name == "unknown")
-      #expect(assessment.singlePointsOfFailure(of: service) == nil)
+      #expect(assessment.singlePointsOfFailure(of: service).known == nil)
       #expect(assessment.tolerance(of: service).allSatisfy { $0.figures == nil })
     }
     #expect(assessment.isPartial)
@@ -88,7 +88,7 @@ import Testing
     #expect(statuses == ["works", "unknown", "unknown", "unknown", "works", "unknown"])
     let named = spec.replacing("count: 3", with: "count: 3, endpoint: \"10.9.0.2:6443\"")
     #expect(
-      Assessment(cluster(named)).singlePointsOfFailure(of: .apiWrite)
+      Assessment(cluster(named)).singlePointsOfFailure(of: .apiWrite).known
         == ["load-balancer:lb-2", "machine:lb-2"])
   }
 
@@ -102,10 +102,10 @@ import Testing
         overrides: [{name: events, resources: [/events], topology: external, count: 1}]
       """
     let points: [Element] = ["node:events-1", "etcd-member:events-1", "machine:events-1"]
-    #expect(Assessment(cluster(spec)).singlePointsOfFailure(of: .apiWrite) == points)
+    #expect(Assessment(cluster(spec)).singlePointsOfFailure(of: .apiWrite).known == points)
     #expect(Assessment(cluster(spec)).unknowns.contains { $0.fact == "kubernetesVersion" })
     let older = Assessment(cluster("kubernetesVersion: v1.32.9\n" + spec))
-    #expect(older.singlePointsOfFailure(of: .apiWrite) == [])
+    #expect(older.singlePointsOfFailure(of: .apiWrite).known == [])
     #expect(older.tolerance(of: .apiWrite, against: "node")?.figures?.bestCase == 2)
   }
 }

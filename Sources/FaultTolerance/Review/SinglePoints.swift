@@ -8,7 +8,7 @@ package struct SinglePoints {
 
   package init(_ assessment: Assessment) {
     self.assessment = assessment
-    all = assessment.certainSinglePoints(of: .controlPlane)
+    all = assessment.singlePointsOfFailure(of: .controlPlane).certain
   }
 
   /// The machines whose loss alone causes an outage.

@@ -61,7 +61,9 @@ extension Assessment {
     let isFatal =
       status(of: .controlPlane) == .works
       ? row.tolerance.hasSinglePointOfFailure
-      : certainSinglePoints(of: .controlPlane).contains { $0.failureClass == .domain(level) }
+      : singlePointsOfFailure(of: .controlPlane).certain.contains {
+        $0.failureClass == .domain(level)
+      }
     guard isFatal else { return false }
 
     let isTrivial = level != cluster.mainLevel && row.total <= 1

@@ -10,6 +10,17 @@ extension Comparison {
       .cluster, subject: subject, before: .init("checked"), after: .init(state), direction: .worse)
   }
 
+  /// Returns whether it matters if less is known about a cluster. A single node has no redundancy to lose, but
+  /// its clients are cut off if they keep using a VIP that is gone.
+  static func hasEvidenceToLose(_ before: Cluster, becoming after: Cluster) -> Bool {
+    guard before.isControlPlaneComplete, before.controlPlaneNodes.count == 1,
+      before.etcd.members.count <= 1
+    else { return true }
+
+    let endpoint = after.endpoint.map { HostName.addressKey($0.value) }
+    return before.balancers.compactMap(\.vip).contains { HostName.addressKey($0.value) == endpoint }
+  }
+
   /// Returns the fact that a verdict, or the load balancers behind it, can no longer be seen. The
   /// figures would hide that, because they only count what is known.
   static func lossesOfEvidence(

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Reporting
 internal import Syntax
 
@@ -39,8 +40,7 @@ extension Comparison {
   static func excusingSpares(_ facts: [DiffReport.Fact]) -> [DiffReport.Fact] {
     excusing(facts) { fact in
       fact.metric == .tolerance && fact.after.number ?? 0 >= 1
-        && [.apiServer, .controllerManager, .scheduler, .loadBalancer, .etcdMember].contains(
-          fact.failureClass)
+        && (FailureClass.replicated + [.etcdMember]).contains { $0 == fact.failureClass }
     }
   }
 

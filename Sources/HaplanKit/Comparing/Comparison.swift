@@ -88,7 +88,8 @@ package struct Comparison {
   static func regressions(from before: Assessment, to after: Assessment) -> [DiffReport.Fact] {
     let old = ClusterFigures.figures(of: before, besides: after.cluster)
     let new = ClusterFigures.figures(of: after, besides: before.cluster)
-    let changes = excusingNewCertificates(facts(old, new), before.cluster, after.cluster)
+    var changes = excusingNewCertificates(facts(old, new), before.cluster, after.cluster)
+    changes = addingCertainLosses(to: changes, from: before, to: after)
     return (changes + domainFacts(before.cluster, after.cluster)).filter {
       $0.direction == .worse
     }
@@ -102,6 +103,7 @@ package struct Comparison {
       \.name)
     pairs.removeAll { $0.after == nil && unreadable.contains($0.name) }
     let repairs = RepairedFiles(from: base, to: head)
+    let repaired = pairs.filter { repairs.preventsComparing($0.before, with: $0.after) }
     pairs.removeAll { repairs.preventsComparing($0.before, with: $0.after) }
     let uncompared = UncomparedFiles.changed(from: base, to: head)
     let described = Set(
@@ -121,6 +123,10 @@ package struct Comparison {
       entry.isCounted = !(entry.isUnchanged && isPartlyRead && !uncompared.isEmpty)
       return entry
     }
+    entries += repaired.compactMap {
+      repairs.entryForCut(in: $0.name, from: $0.before, to: $0.after)
+    }
+    entries.sort { ByteSearch.isOrdered($0.name, $1.name) }
     if let entry = entryOutsideClusters(besides: repairs) { entries.append(entry) }
 
     var report = DiffReport(entries: entries)
@@ -185,12 +191,13 @@ package struct Comparison {
     if let before, let after, let old, let new {
       facts = Self.excusingNewCertificates(Self.facts(old.figures, new.figures), before, after)
       facts = Self.excusingFirstVIP(facts, before, after)
+      facts = Self.addingCertainLosses(to: facts, from: old.described, to: new.described)
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
       facts += removedHolder(before, after)
       facts += Self.lossesOnceStarted(before, after, besides: facts)
       if Self.hasNewUnknown(from: (before, old), to: new) { facts = facts.map(Self.withoutGain) }
-      if !before.isObserved, !after.isObserved {
+      if !before.isObserved, !after.isObserved, Self.hasEvidenceToLose(before, becoming: after) {
         let losses = Self.lossesOfEvidence(from: (before, old), to: (after, new))
         // A figure that only rises because it no longer covers the path to the API is no improvement.
         if losses.contains(where: { $0.metric == .balancersFound }) {

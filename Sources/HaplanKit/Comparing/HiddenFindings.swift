@@ -42,10 +42,10 @@ struct HiddenFindings {
   /// Returns whether a rule reports single points of failure, all of which the base had too.
   private func reportsOldWeakness(_ about: RuleMetadata) -> Bool {
     let isFallback = about.name == OutageCause.fallbackRule
-    guard isFallback || !about.outages.isEmpty,
-      let old = (before.onceStarted ?? before).singlePointsOfFailure(of: .controlPlane),
-      let new = after.singlePointsOfFailure(of: .controlPlane)
-    else { return false }
+    guard isFallback || !about.outages.isEmpty else { return false }
+
+    let old = before.withoutStartupFailures.singlePointsOfFailure(of: .controlPlane).certain
+    let new = after.singlePointsOfFailure(of: .controlPlane).certain
     let own = new.filter {
       isFallback || OutageCause.canExplain(about.name, lossOf: $0.failureClass)
     }

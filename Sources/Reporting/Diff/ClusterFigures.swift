@@ -32,10 +32,13 @@ package struct ClusterFigures {
   package let clientAccess: ClientAccess
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
+  /// The assessment of the cluster as it is described.
+  package let described: Assessment
   /// The assessment once every component starts.
   package let working: Assessment
 
   package init(_ assessment: Assessment, besides other: Cluster?) {
+    described = assessment
     summary = assessment.summary
     let evaluated =
       assessment.cluster.isControlPlaneComplete
@@ -159,18 +162,16 @@ package struct ClusterFigures {
         value: .init(text, number: row.tolerance.limit.map { isAny ? .infinity : Double($0) }),
         meaning: row.tolerance.proven == nil ? .upperBound : .moreIsBetter)
     }
-    if let points = assessment.singlePointsOfFailure(of: service) {
-      func listed(_ name: (Element) -> String) -> String {
-        points.isEmpty ? "none" : points.map(name).joined(separator: ", ")
-      }
-      let compared = comparablePoints(among: points, with: other)
+    // The length of a partial list proves nothing. `Comparison.addingCertainLosses` compares those.
+    let singlePoints = assessment.singlePointsOfFailure(of: service)
+    if singlePoints.isComplete {
+      let compared = comparablePoints(among: singlePoints.certain, with: other)
       figures.append(
         Figure(
           metric: .singlePointsOfFailure, subject: "single points of failure",
           service: service,
-          value: .init(
-            listed { $0.label }, spoken: listed { "\($0.failureClass.name) \($0.name)" },
-            number: extent(ofSinglePoints: compared, in: assessment.cluster)),
+          value: value(
+            of: singlePoints, number: extent(ofSinglePoints: compared, in: assessment.cluster)),
           meaning: .lessIsBetter)
       )
     }
@@ -184,6 +185,19 @@ package struct ClusterFigures {
           meaning: .lessIsBetter))
     }
     return figures
+  }
+
+  /// Returns the single points of failure as a list. `number` ranks it.
+  package static func value(of points: SinglePointsOfFailure, number: Double? = nil)
+    -> DiffReport.Value
+  {
+    guard let known = points.known else { return .init("unknown") }
+
+    func listed(_ name: (Element) -> String) -> String {
+      known.isEmpty ? "none" : known.map(name).joined(separator: ", ")
+    }
+    return .init(
+      listed { $0.label }, spoken: listed { "\($0.failureClass.name) \($0.name)" }, number: number)
   }
 
   /// Returns the single points of failure that count in a comparison. If a machine is one, its zone is

@@ -5,10 +5,10 @@ internal import Syntax
 package enum DiffMarkdown {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport) -> [UInt8] {
-    var lines = ["## haplan: \(report.summary)"]
+    var lines = ["## haplan: \(Markdown.escaped(report.summary))"]
     for entry in report.entries where entry.isShown { lines += [""] + block(entry) }
     for help in report.help {
-      lines += ["", help.sentence]
+      lines += ["", help.sentence(escapingName: Markdown.escaped)]
       if !help.lines.isEmpty { lines += [""] + help.lines.map { "    " + Visible.text($0) } }
     }
     return Array((lines.joined(separator: "\n") + "\n").utf8)

@@ -13,8 +13,14 @@ extension DiffReport {
 
   /// A sentence, and the lines to copy, which are never wrapped.
   struct Help {
-    let sentence: String
+    /// The name of the cluster with which the sentence starts, if it has one.
+    var cluster: String?
+    let text: String
     var lines: [String] = []
+
+    func sentence(escapingName escaped: (String) -> String = \.self) -> String {
+      cluster.map { "\(escaped($0)) \(text)" } ?? text
+    }
   }
 
   /// The steps that accept the deliberate regressions.
@@ -34,19 +40,20 @@ extension DiffReport {
 
     let steps = [
       Help(
-        sentence:
+        text:
           "If this is deliberate, accept the risk. To let that expire, add `until=YYYY-MM-DD` to your reason:",
         lines: commands),
-      Help(sentence: "If this is deliberate, add each comment above its line:", lines: comments),
+      Help(text: "If this is deliberate, add each comment above its line:", lines: comments),
     ]
     let others = worse.filter { $0.acceptance == nil }.map(\.helpWithoutNewComment).uniqued
     let additions = incomplete.map { name in
       Help(
-        sentence:
-          "\(name) has another regression, so also add `# haplan: ignore[regression] REASON` to its config."
+        cluster: name,
+        text:
+          "has another regression, so also add `# haplan: ignore[regression] REASON` to its config."
       )
     }
-    return others.map { Help(sentence: $0) } + steps.filter { !$0.lines.isEmpty } + additions
+    return others.map { Help(text: $0) } + steps.filter { !$0.lines.isEmpty } + additions
   }
 }
 

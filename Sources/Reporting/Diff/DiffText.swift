@@ -9,7 +9,7 @@ package enum DiffText {
       lines += block(entry, terminal) + [""]
     }
     for help in report.help {
-      lines += terminal.paragraph(help.sentence) + help.lines.map { "  " + terminal.shown($0) }
+      lines += terminal.paragraph(help.sentence()) + help.lines.map { "  " + terminal.shown($0) }
     }
     lines.append(resultLine(report, terminal))
     return Array((lines.joined(separator: "\n") + "\n").utf8)

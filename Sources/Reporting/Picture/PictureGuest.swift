@@ -22,7 +22,7 @@ struct PictureGuest {
   /// Returns the guests of a cluster, the single points of failure first.
   static func all(of assessment: Assessment) -> [PictureGuest] {
     let cluster = assessment.cluster
-    let points = Set(assessment.certainSinglePoints(of: .controlPlane))
+    let points = Set(assessment.singlePointsOfFailure(of: .controlPlane).certain)
     // A certificate or a quota is a property of a machine, and has a finding if it matters.
     let dependencies = cluster.dependencies.filter { [.webhook, .external].contains($0.kind) }
     let guests = dependencies.flatMap { dependency -> [PictureGuest] in

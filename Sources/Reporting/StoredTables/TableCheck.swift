@@ -37,7 +37,8 @@ package enum TableCheck {
 
       let figures = table.facts.lines.dropFirst().filter { !shown.contains($0) }
       let changes = FactChanges(
-        from: [title] + figures, to: current.lines(in: table.layout, isJSON: isJSON),
+        from: [title] + figures, in: table.layout,
+        to: current.lines(in: table.layout, isJSON: isJSON),
         showsAllTimings: isJSON)
       let texts = changes.texts.map { "\(title): \($0)" }
       if changes.isStale { stale += texts } else { news += texts }

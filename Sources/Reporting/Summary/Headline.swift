@@ -101,7 +101,7 @@ struct Headline {
   /// crashed.
   var fatalCrash: String? {
     guard !cluster.balancers.isEmpty, claimsMachineTolerance,
-      assessment.singlePointsOfFailure(of: .controlPlane)?.contains(where: { !$0.isDomain }) == true
+      assessment.singlePointsOfFailure(of: .controlPlane).certain.contains(where: { !$0.isDomain })
     else { return nil }
 
     let failures = FailureList(assessment)

@@ -21,16 +21,19 @@ struct FactChanges {
   /// Whether a recorded fact no longer holds, as opposed to new facts having been added.
   let isStale: Bool
 
-  /// Compares two lists of `TableFacts` lines. `showsAllTimings` is true for JSON reports; Markdown and
-  /// HTML tables record timings that they do not display.
-  init(from old: [String], to new: [String], showsAllTimings: Bool) {
-    let oldFigures = Self.figures(old)
-    let newFigures = Self.figures(new)
+  /// Compares two lists of `TableFacts` lines, of which `old` has the given layout. `showsAllTimings` is true
+  /// for JSON reports; Markdown and HTML tables record timings that they do not display.
+  init(from old: [String], in layout: TableLayout, to new: [String], showsAllTimings: Bool) {
+    let (oldFigures, newFigures) = Self.withSharedReplicaCounts(
+      old: Self.figures(old), new: Self.figures(new), in: layout)
     let oldValues = Dictionary(oldFigures, uniquingKeysWith: { first, _ in first })
     let newValues = Dictionary(newFigures, uniquingKeysWith: { first, _ in first })
     let keys = (oldFigures + newFigures).map(\.key)
 
     let recordedServices = Set(oldFigures.map(\.key.service))
+    let isFactSupplied = oldValues.keys.contains {
+      $0.subject.hasPrefix(Self.unknownPrefix) && newValues[$0] == nil
+    }
     isStale = keys.contains { key in
       if key.service == nil, let timing = Timing(rawValue: key.subject) {
         let isShown = showsAllTimings || ReviewFacts.shownTimings.contains(timing)
@@ -38,6 +41,13 @@ struct FactChanges {
       }
       // A table makes no claim about a service that was added in a later release.
       guard recordedServices.contains(key.service) else { return false }
+
+      // While a status stays unknown, a supplied fact may reveal an old single point of failure.
+      let status = Key(subject: "", service: key.service)
+      let staysUnknown = oldValues[status] == "unknown" && newValues[status] == "unknown"
+      if staysUnknown, key.subject.hasPrefix(Self.stoppedByPrefix), oldValues[key] == nil {
+        return layout.recordsCertainPoints && !isFactSupplied
+      }
       return Self.isContradicted(key, old: oldValues[key], new: newValues[key])
     }
 
@@ -49,6 +59,19 @@ struct FactChanges {
       changes.append((Change(subject: key.subject, text: text), key.service))
     }
     texts = Self.lines(for: changes)
+  }
+
+  /// Drops the replica counts that only one side has, because the other has tolerances instead, or did not
+  /// record them.
+  private static func withSharedReplicaCounts(old: [Figure], new: [Figure], in layout: TableLayout)
+    -> (old: [Figure], new: [Figure])
+  {
+    let shared = Set(old.map(\.key)).intersection(new.map(\.key))
+    func isCompared(_ figure: Figure) -> Bool {
+      guard figure.key.subject.hasPrefix(TableFacts.replicas) else { return true }
+      return layout.recordsCertainPoints && shared.contains(figure.key)
+    }
+    return (old.filter(isCompared), new.filter(isCompared))
   }
 
   /// Returns one line for each distinct change. It names the services if only some are affected.
@@ -98,8 +121,11 @@ struct FactChanges {
     if line.hasPrefix(unknownPrefix) { return [figure(line, value: "")] }
 
     // requirement control-plane/zone=1 met
-    if line.hasPrefix(TableFacts.requirement), let status = words.last {
-      return [figure(words.dropLast().joined(separator: " "), value: status)]
+    // replicas api-server 3
+    if [TableFacts.requirement, TableFacts.replicas].contains(where: line.hasPrefix),
+      let value = words.last
+    {
+      return [figure(words.dropLast().joined(separator: " "), value: value)]
     }
 
     // etcd stacked members 3 voters 3 quorum 2

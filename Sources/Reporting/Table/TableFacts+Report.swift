@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
@@ -18,6 +19,7 @@ extension TableFacts {
     let counts = ["members", "voters", "quorum"].map { "\($0) \(etcd($0))" }
     lines.append("etcd \(etcd("topology")) \(counts.joined(separator: " "))")
     lines += Self.items(cluster["services"]).map(Self.serviceLine)
+    lines += Self.items(cluster["services"]).flatMap(Self.replicaLines)
 
     for timing in Timing.allCases {
       let range = cluster["timings"]?[timing.rawValue]
@@ -48,6 +50,17 @@ extension TableFacts {
       parts.append("unavailability \(share)")
     }
     return parts.joined(separator: ", ")
+  }
+
+  /// Returns lines such as `replicas api-server 3` for a control plane whose status is unknown.
+  private static func replicaLines(_ service: DataNode) -> [String] {
+    guard service["name"]?.text == Service.controlPlane.rawValue,
+      service["status"]?.text == "unknown"
+    else { return [] }
+
+    return items(service["tolerance"]).compactMap {
+      line(replicasOf: $0["class"]?.text ?? "", count: $0["total"]?.text ?? "")
+    }
   }
 
   /// Returns a fact such as `machine 1 of 3`, or `nil` if that component type cannot cause an outage.

@@ -13,6 +13,9 @@ package struct TableFacts {
   /// The start of a line that records a machine, a failure domain or a VIP that the table prints.
   static let printed = "shows "
 
+  /// The start of a line that records the number of replicas of a component.
+  static let replicas = "replicas "
+
   /// The start of a line that records the longest time in which the VIP moves after a crash.
   private static let crashFailover = "vipFailoverAfterCrash "
 
@@ -27,6 +30,7 @@ package struct TableFacts {
   package init(_ assessment: Assessment) {
     var lines = [Self.title(assessment), Self.etcdLine(of: assessment.cluster)]
     lines += Service.allCases.map { Self.line(for: $0, in: assessment) }
+    lines += Self.replicaLines(of: assessment)
     lines += Self.timingLines(of: assessment)
     lines += assessment.unknowns.map { "unknown \(Self.plain("\($0.about) \($0.fact)"))" }
     lines += RequirementResult.all(of: assessment).map {
@@ -49,7 +53,7 @@ package struct TableFacts {
     var parts = ["\(service.rawValue) \(assessment.status(of: service).name)"]
     parts += assessment.tolerance(of: service).compactMap(text)
 
-    let singlePoints = assessment.singlePointsOfFailure(of: service) ?? []
+    let singlePoints = assessment.singlePointsOfFailure(of: service).certain
     parts += singlePoints.map { "stopped by \(plain($0.label))" }
 
     if assessment.status(of: service) == .works,
@@ -58,6 +62,22 @@ package struct TableFacts {
       parts.append("unavailability \(unavailability)")
     }
     return parts.joined(separator: ", ")
+  }
+
+  /// Returns lines such as `replicas api-server 3` if the control plane's status is unknown. Otherwise its
+  /// tolerances have these numbers.
+  private static func replicaLines(of assessment: Assessment) -> [String] {
+    guard assessment.status(of: .controlPlane).reason != nil else { return [] }
+
+    return assessment.tolerance(of: .controlPlane).compactMap {
+      line(replicasOf: $0.failureClass.name, count: String($0.total))
+    }
+  }
+
+  /// Returns the line for a class, or `nil` if it has no replicas.
+  static func line(replicasOf name: String, count: String) -> String? {
+    guard FailureClass.replicated.contains(where: { $0.name == name }) else { return nil }
+    return "\(replicas)\(name) \(plain(count))"
   }
 
   /// Returns a line for each known failover time, such as `etcdElection 1.0 to 2.0`.

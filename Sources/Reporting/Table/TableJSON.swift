@@ -81,8 +81,11 @@ package enum TableJSON {
           ($0, answer.assessment.survives($0, service: answer.service))
         }
       }
-      $0.key("singlePointsOfFailure", .elements, "The single points of failure.") {
-        $0.assessment.singlePointsOfFailure(of: $0.service)
+      $0.key(
+        "singlePointsOfFailure", .elements,
+        "The single points of failure. If the status is unknown, there may be others."
+      ) {
+        $0.assessment.singlePointsOfFailure(of: $0.service).known
       }
       $0.key("availability", availability, "Null if the spec has no assumptions.") { answer in
         guard answer.status == .works,

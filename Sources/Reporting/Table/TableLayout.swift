@@ -6,7 +6,7 @@ internal import Syntax
 /// that prints different bytes for unchanged input, so that committed tables are compared by their
 /// facts until they are updated.
 struct TableLayout: Equatable {
-  static let current = TableLayout(number: 17)
+  static let current = TableLayout(number: 18)
   /// The layout of tables written before layouts were numbered.
   static let first = TableLayout(number: 1)
 
@@ -24,6 +24,9 @@ struct TableLayout: Equatable {
 
   /// Whether the failover times in this layout cover a crash as well as a power loss.
   var showsCrashFailover: Bool { number >= 12 }
+
+  /// Whether this layout records the certain single points of failure of a service whose status is unknown.
+  var recordsCertainPoints: Bool { number >= 18 }
 
   /// The words in table rows that the checksum covers along with the numbers. The list of a released
   /// layout must never change.

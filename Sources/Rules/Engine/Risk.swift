@@ -14,6 +14,9 @@ package struct Risk: Hashable, Sendable {
   /// The risk of a `controllerTakeover` requirement that is not met.
   package static let slowTakeover = Risk("controllerTakeover")
 
+  /// The extent of a fault that needs no failure at all. It exceeds any number of machines or failure domains.
+  static let extentOfOutage = 1_000_000
+
   /// The risk for each of several failure domains or machines; empty if there is only one.
   package var parts: [Risk] { names.count > 1 ? names.map { Risk(type, names: [$0]) } : [] }
 

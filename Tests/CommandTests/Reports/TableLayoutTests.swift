@@ -8,7 +8,7 @@ import Testing
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
   static let releases = [
     "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea", "427ae782",
-    "98123dfc", "72b4533f", "541643d6",
+    "98123dfc", "72b4533f", "541643d6", "8a310961",
   ]
   static let formats = ["md", "html", "json"]
 
@@ -69,6 +69,15 @@ import Testing
   @Test func `an older table of a faulty cluster passes`() throws {
     let result = try Haplan.run(
       ["table", "--check", "faulty-2234541a.md", "--exact", "faulty.yaml"],
+      cwd: Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/tables"))
+    #expect(result.status == 0, "\(result.stderr)")
+  }
+
+  /// These tables do not record the load balancer as a single point of failure.
+  @Test(arguments: ["md", "json"])
+  func `an older table of a cluster with an unknown fact passes`(format: String) throws {
+    let result = try Haplan.run(
+      ["table", "--check", "uncounted-8a310961.\(format)", "--exact", "uncounted.yaml"],
       cwd: Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/tables"))
     #expect(result.status == 0, "\(result.stderr)")
   }
@@ -141,7 +150,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v17 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v18 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -81,7 +81,7 @@ import Testing
         else { return false }
         return outcomes.contains { $0.status == .down }
       }
-      let points = (assessment.singlePointsOfFailure(of: .controlPlane) ?? []).filter {
+      let points = assessment.singlePointsOfFailure(of: .controlPlane).certain.filter {
         [.machine, .domain("zone")].contains($0.failureClass)
       }
       #expect(Set(outages) == Set(points.map(\.name)), "\(design.spec)")

@@ -37,11 +37,14 @@ struct LawCase: Sendable {
   var check: CheckReport { Checking.report(of: reading, options: Options()) }
 
   /// Returns whether `diff` fails for the change from `base`.
-  func isWorse(than base: LawCase) -> Bool {
+  func isWorse(than base: LawCase) -> Bool { diff(from: base).isWorse }
+
+  /// Returns the report of `diff` for the change from `base`.
+  func diff(from base: LawCase) -> DiffReport {
     let sides = [base, self].map {
       Comparison.Side($0.reading, options: Options(), root: $0.directory)
     }
-    return Comparison.report(from: sides[0], to: sides[1]).isWorse
+    return Comparison.report(from: sides[0], to: sides[1])
   }
 
   /// The name and the input, for the message of a failed expectation.

@@ -49,7 +49,7 @@ struct SinglePointOfFailure: Rule {
     }
 
     // Webhooks and certificates have rules of their own for the outages that they cause.
-    let points = assessment.certainSinglePoints(of: .controlPlane).filter { point in
+    let points = assessment.singlePointsOfFailure(of: .controlPlane).certain.filter { point in
       !assessment.dependencies(stopping: .controlPlane, afterFailing: [point])
         .contains { $0.kind == .webhook || $0.kind == .certificate }
     }
@@ -144,6 +144,15 @@ struct SinglePointOfFailure: Rule {
     {
       violation.notes.append(
         "if one \(noun) is intended, set `requirements: {survive: [1 machine]}`")
+    }
+    let guess = assessment.guessBehindFailure { other in
+      other.singlePointsOfFailure(of: .controlPlane).certain.contains {
+        $0.failureClass == failureClass
+      }
+    }
+    if let guess {
+      violation.isUnconfirmed = true
+      violation.notes.append("this depends on which machine is which: \(guess.reason)")
     }
     violation.causes = view.causes(ofLosing: [first])
     violation.basis = view.cluster.controlPlaneBasis

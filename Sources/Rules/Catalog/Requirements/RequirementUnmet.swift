@@ -43,7 +43,8 @@ struct RequirementUnmet: Rule {
     view.assessment.requirements.filter { $0.status == .notMet }.map { outcome in
       var violation = view.violation(message(outcome, view), ofRequirementAt: outcome.span)
       violation.risk = Risk(
-        outcome.risk.type, names: Self.fatalDomains(of: outcome, view.assessment))
+        outcome.risk.type, names: Self.fatalDomains(of: outcome, view.assessment),
+        extent: outcome.isAlreadyDown ? Risk.extentOfOutage : nil)
       let onceStarted = view.assessment.onceStarted?.requirements.first { $0.risk == outcome.risk }
       if let onceStarted, onceStarted.status == .met {
         violation.help = "fix the errors that keep components from starting"
@@ -73,7 +74,7 @@ struct RequirementUnmet: Rule {
     guard case .survive(let entry, _) = outcome.kind, !outcome.witness.isEmpty else { return [] }
 
     let classes = entry.failures.map(\.failureClass)
-    let single = assessment.certainSinglePoints(of: entry.service).filter {
+    let single = assessment.singlePointsOfFailure(of: entry.service).certain.filter {
       classes.contains($0.failureClass)
     }
     return (single + outcome.witness).filter {

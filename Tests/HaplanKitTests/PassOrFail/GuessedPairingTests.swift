@@ -1,0 +1,79 @@
+import ClusterModel
+import FaultTolerance
+import Rules
+import TestSupport
+import Testing
+
+/// A guess about which machine is which neither meets nor fails a requirement.
+@Suite struct GuessedPairingTests {
+  private func status(of spec: String) throws -> RequirementOutcome.Status? {
+    try Assessment(#require(LawCase("guess", spec: spec).cluster)).requirements.first?.status
+  }
+
+  private func spec(zones: String, backends: Int, survive: String) -> String {
+    let hosts = (1...backends).map { "10.7.\($0).1:6443" }.joined(separator: ", ")
+    return """
+      name: shop
+      controlPlane: {zones: {\(zones)}}
+      etcd: stacked
+      loadBalancers: [{name: front, kind: cloud, backends: [\(hosts)]}]
+      requirements: {survive: [\(survive)]}
+
+      """
+  }
+
+  /// The backends match no node, so they can be any of them.
+  @Test(arguments: [
+    // The two backends may or may not share a zone, whichever zone is written first.
+    ("a: 2, b: 2, c: 1", 2, "1 zone", RequirementOutcome.Status.notProven),
+    ("c: 1, a: 2, b: 2", 2, "1 zone", .notProven),
+    ("a: 3, b: 2, c: 2", 3, "1 zone", .notProven),
+    // One backend is in some zone, and two are on two nodes.
+    ("a: 2, b: 2, c: 1", 1, "1 zone", .notMet),
+    ("a: 2, b: 2, c: 1", 2, "2 nodes", .notMet),
+    // Zone a has etcd's quorum, wherever the backends are.
+    ("a: 3, b: 1, c: 1", 2, "1 zone", .notMet),
+    // With a backend for every node, the order does not matter.
+    ("a: 2, b: 2, c: 1", 5, "1 zone", .met),
+    ("a: 3, b: 2", 5, "1 zone", .notMet),
+  ])
+  func `only a loss under every pairing of backends fails`(
+    zones: String, backends: Int, survive: String, expected: RequirementOutcome.Status
+  ) throws {
+    #expect(try status(of: spec(zones: zones, backends: backends, survive: survive)) == expected)
+  }
+
+  /// The description lists the zones, but does not say which node is in which.
+  @Test(arguments: [("a, b, c", RequirementOutcome.Status.notProven), ("a, b", .notMet)])
+  func `only a loss under every spread over listed zones fails`(
+    zones: String, expected: RequirementOutcome.Status
+  ) throws {
+    let description = """
+      masters: [m1, m2, m3, m4, m5]
+      zones: [\(zones)]
+      etcd: stacked
+      loadBalancers: [{name: front, kind: cloud, backends: [m1:6443, m4:6443]}]
+      requirements: {survive: [1 zone]}
+
+      """
+    #expect(try status(of: description) == expected)
+  }
+
+  @Test(arguments: [(1, Severity.error), (2, .warning)])
+  func `a single point of failure that rests on a guess is at most a warning`(
+    backends: Int, expected: Severity
+  ) throws {
+    let text = spec(zones: "a: 2, b: 2, c: 1", backends: backends, survive: "") + "profile: prod\n"
+    let findings = try LawCase("guess", spec: text).check.findings
+    #expect(findings.filter { $0.category == .failureDomain }.map(\.severity).max() == expected)
+  }
+
+  @Test func `a stated pairing still fails`() throws {
+    let nodes = zip(1...5, ["a", "a", "b", "b", "c"]).map {
+      "{name: m\($0), address: 10.7.\($0).1, domains: {zone: \($1)}}"
+    }
+    let stated = spec(zones: "", backends: 2, survive: "1 zone")
+      .replacing("zones: {}", with: "nodes: [\(nodes.joined(separator: ", "))]")
+    #expect(try status(of: stated) == .notMet)
+  }
+}
