@@ -12,9 +12,17 @@ extension DescriptionReader {
     let wholeItem: DataNode?
     /// Whether only indentation, a dash or a quote precedes the word on its line.
     let startsLine: Bool
+    /// Whether the word is the first of its list item or string.
+    let startsItem: Bool
+    /// Whether the line break before the word is only a wrap, because of a backslash or YAML's folding.
+    let continuesLine: Bool
 
     var isAloneInString: Bool { wholeItem != nil }
     var component: Component? { Component(rawValue: PathName.base(text.string)) }
+    /// Whether the word is like `etcd` or `/usr/bin/etcd`, and unlike the directory `/var/lib/etcd`.
+    var isComponentExecutable: Bool {
+      component != nil && (!text.string.hasSubstring("/") || text.string.hasSubstring("bin/"))
+    }
     var startsWithDash: Bool { text.byte(0) == UInt8(ascii: "-") }
 
     /// Whether the word is neither a flag nor a variable, and so may belong to the value before it.
@@ -57,7 +65,11 @@ extension DescriptionReader {
     let awaitsValue =
       previous.hasPrefix("-") && !previous.hasSubstring("=")
       && !ArgumentReader.isBoolean(FlagName.normalize(previous))
-    let opensCommandLine = word.startsLine && !word.isAloneInString && !words[index + 1].startsLine
+    // The flag before may be an unknown Boolean one. Within one string, only a component's
+    // executable after a real line break is more likely to be a command than that flag's value.
+    let mayFollowSwitch = word.startsItem || (word.isComponentExecutable && !word.continuesLine)
+    let opensCommandLine =
+      mayFollowSwitch && word.startsLine && !word.isAloneInString && !words[index + 1].startsLine
     if previous.hasSuffix(",") || (awaitsValue && !opensCommandLine) { return false }
     if word.component != nil { return words[index + 1].startsWithDash }
 
@@ -101,13 +113,13 @@ extension DescriptionReader {
 
   private func words(of node: DataNode) -> [Word] {
     let arguments = node.arguments
-    return arguments.map { text in
-      let before = facts.file.bytes[..<Int(text.span.start)].suffix(200).last {
-        !$0.isOne(of: " \t-\"'")
-      }
+    return arguments.enumerated().map { index, text in
+      let before = facts.file.bytes[..<Int(text.span.start)].suffix(200)
+      let followsBackslash = before.last { !$0.isWhitespace } == .backslash
       return Word(
         text: text, wholeItem: arguments.count == 1 ? node : nil,
-        startsLine: before == UInt8(ascii: "\n"))
+        startsLine: before.last { !$0.isOne(of: " \t-\"'") } == UInt8(ascii: "\n"),
+        startsItem: index == 0, continuesLine: followsBackslash || node.style != .literal)
     }
   }
 
