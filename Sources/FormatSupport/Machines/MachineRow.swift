@@ -10,6 +10,10 @@ package struct MachineRow {
   package var isLearner: Located<Bool>?
   /// The value that says that a control-plane node runs no etcd member.
   package var lacksEtcd: Span?
+  /// The software that the machine lists, under each key that may name components.
+  package var componentLists: [ComponentList] = []
+  /// The components besides etcd that a control-plane node does not run.
+  package var missingComponents: Set<Component> = []
   /// The key that says that the machine is disabled, retired or only planned.
   package var outOfService: Located<String>?
   /// The status, unless the machine is in service.
@@ -84,6 +88,7 @@ extension MachineRow {
     }.map(\.span)
     isLearner = isLearner ?? other.isLearner
     lacksEtcd = lacksEtcd ?? other.lacksEtcd
+    componentLists += other.componentLists
     outOfService = outOfService ?? other.outOfService
     status = status ?? other.status
     cluster = cluster ?? other.cluster

@@ -18,7 +18,7 @@ extension ClusterFragment {
     for index in nodes.indices {
       guard let specNode = specNodes[nodes[index].span] else { continue }
       nodes[index].otherAddresses = specNode.otherAddresses
-      nodes[index].components = specNode.components
+      nodes[index].components.formIntersection(specNode.components)
       nodes[index].endpointPolicy = specNode.endpointPolicy
       nodes[index].domains.adopt(specNode.domains)
     }

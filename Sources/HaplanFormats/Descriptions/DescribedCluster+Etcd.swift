@@ -4,8 +4,8 @@ internal import Syntax
 
 /// Decides where the etcd members run.
 extension DescribedCluster {
-  /// Removes and returns the listed members if they are really witnesses. With stacked etcd, a machine
-  /// that has only the etcd role is an additional member, not the only one.
+  /// Returns the listed members that are really witnesses, and removes a list that has no others. With
+  /// stacked etcd, a machine that has only the etcd role is an additional member, not the only one.
   mutating func takeEtcdOnlyMachines() -> [MachineRow] {
     guard topology?.value == .stacked, let members = lists[.members], let nodes = lists[.nodes]
     else { return [] }
@@ -13,13 +13,11 @@ extension DescribedCluster {
     let areInSameList = members.span == nodes.span
     guard areInSameList else { return [] }
 
-    let areSeparateMachines = members.machines.allSatisfy { member in
+    let separateMachines = members.machines.filter { member in
       member.label != nil && nodes.machines.firstIndex(ofSame: member) == nil
     }
-    guard areSeparateMachines else { return [] }
-
-    lists[.members] = nil
-    return members.machines
+    if separateMachines.count == members.machines.count { lists[.members] = nil }
+    return separateMachines
   }
 
   /// Completes the list of etcd members with the witnesses (extra members that break ties), and

@@ -36,6 +36,7 @@ extension DescribedCluster {
     part.stated.isDescription = !part.stated.lacksHeader
     part.stated.workers = part.stated.workers ?? description.workers
     part.stated.marks += spec.marks.uniqued
+    if let conflictingComponentMark { part.stated.marks.append(conflictingComponentMark) }
     // Withdraw the guess of stacked etcd for now, because another file may give the topology.
     if let omittedEtcd {
       part.stated.omittedEtcd = omittedEtcd
@@ -219,6 +220,7 @@ extension DescribedCluster {
       var fact = NodeFact(name: name, span: machine.span)
       fact.address = machine.host
       fact.domains = machine.domains
+      fact.components.subtract(machine.missingComponents)
       fact.hasGeneratedName = machine.label == nil
       fact.hasPlaceholderName = machine.label == nil
       return fact
@@ -292,7 +294,7 @@ extension DescribedCluster {
     let shared = description.balancer
     guard
       let span = shared.kind?.span ?? shared.vip?.span ?? shared.address?.span
-        ?? shared.backends?.span
+        ?? shared.backends?.span ?? description.hasBalancer?.span
     else { return }
 
     var balancer = LoadBalancerFact(name: "lb-1", span: span)

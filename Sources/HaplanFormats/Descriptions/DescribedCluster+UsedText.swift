@@ -49,6 +49,9 @@ extension DescribedCluster {
     var spans: [Span] = []
     let shared = description.balancer
     if !part.balancers.isEmpty { spans += shared.kinds.map(\.span) }
+    if let hasBalancer = description.hasBalancer, part.balancers.isEmpty {
+      spans.append(hasBalancer.span)
+    }
     if let port = shared.port, part.endpoint?.value.hasSuffix(":\(port.value)") == true {
       spans.append(port.span)
     }

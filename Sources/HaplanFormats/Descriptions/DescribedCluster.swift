@@ -28,7 +28,8 @@ package struct DescribedCluster {
     problems = description.problems
 
     // Choose one value for each fact that the file may state several times.
-    topology = agreed(description.topologies, "the etcd topology") { $0.rawValue }
+    topology =
+      agreed(description.topologies, "the etcd topology") { $0.rawValue } ?? topologyFromComponents
     version = agreed(description.versions, "the Kubernetes version") { version in
       KubernetesVersion.parse(version).map { "\($0.major).\($0.minor)" } ?? version
     }
@@ -40,6 +41,8 @@ package struct DescribedCluster {
       lists[role] = merged(allLists.filter { $0.role == role })
     }
     addSingleBalancer()
+    addAbsenceOfBalancers()
+    placeComponents()
     let witnesses = inService(description.witnesses) + takeEtcdOnlyMachines()
 
     // Decide where etcd runs, and which failure domains each machine is in.
@@ -177,12 +180,22 @@ package struct DescribedCluster {
       machines: [.init(name: shared.name, address: host, span: host.span)])
   }
 
+  /// Turns `loadBalancer: false` into an empty list. If another key describes one, the switch stays unread.
+  private mutating func addAbsenceOfBalancers() {
+    guard let hasBalancer = description.hasBalancer, !hasBalancer.value, lists[.balancers] == nil,
+      description.balancer.isEmpty, description.spec["loadBalancers"] == nil
+    else { return }
+    lists[.balancers] = .init(
+      role: .balancers, key: "loadBalancer", span: hasBalancer.span, machines: [])
+  }
+
   /// Returns the lists of one role that count. If the file states the role of a list, one whose role is a
-  /// guess counts only if it is about the same machines.
+  /// guess counts only if it is about the same machines. Fewer API servers than nodes stay unread.
   private static func relevantLists(among all: [Description.MachineList])
     -> [Description.MachineList]
   {
-    let stated = joiningPerDomainLists(all.filter { !$0.isGuess })
+    let stated = joiningPerDomainLists(
+      all.filter { !$0.isGuess && !$0.coversOnlySomeNodes(of: all) })
     let guessed = joiningPerDomainLists(all.filter(\.isGuess))
     if stated.isEmpty { return guessed }
     return stated + guessed.filter { list in stated.contains(where: list.hasSameMachines) }
@@ -312,8 +325,7 @@ extension Description.MachineList {
 
   /// Returns whether this list is about the machines of another, with or without those out of service.
   fileprivate func hasSameMachines(as other: Self) -> Bool {
-    let countInService = other.machines.count { $0.outOfService == nil }
-    guard machines.count == other.machines.count || machines.count == countInService else {
+    guard machines.count == other.machines.count || machines.count == other.countInService else {
       return false
     }
 

@@ -5,13 +5,13 @@ internal import Syntax
 extension Description {
   /// Adds the statements of the keys beside a cluster, except those that the cluster overrides.
   mutating func inherit(_ outer: Description) {
+    dropEmptyTopologies(inheriting: outer.topologies.first?.value)
     let ownRoles = rolesOverriding(outer)
     var overridden = inheritStatements(of: outer, ownRoles: ownRoles)
     overridden += spec.inherit(
       outer.spec, except: ownRoles.contains(.balancers) ? ["loadBalancers"] : [])
 
-    balancer = balancer.completed(by: outer.balancer)
-    overridden += Set(outer.balancer.spans).subtracting(balancer.spans)
+    overridden += inheritBalancer(of: outer, isReplaced: ownRoles.contains(.balancers))
 
     if unavailability != nil, let shared = outer.unavailability { overridden.append(shared.span) }
     unavailability = unavailability ?? outer.unavailability
@@ -32,10 +32,31 @@ extension Description {
     guesses += outer.guesses.filter { guess in !overridden.contains { $0.overlaps(guess.span) } }
   }
 
+  /// Adds the default settings of the load balancers, and returns the text of those that do not apply.
+  private mutating func inheritBalancer(of outer: Description, isReplaced: Bool) -> [Span] {
+    var overridden: [Span] = []
+    if hasBalancer != nil || isReplaced || !balancer.isEmpty {
+      overridden += [outer.hasBalancer?.span].compactMap(\.self)
+    } else {
+      hasBalancer = outer.hasBalancer
+    }
+
+    let isTurnedOff = hasBalancer?.value == false && hasBalancer?.span != outer.hasBalancer?.span
+    if isTurnedOff {
+      overridden += [outer.balancer.port?.span, outer.balancer.name?.span].compactMap(\.self)
+    } else {
+      balancer = balancer.completed(by: outer.balancer)
+    }
+    return overridden + Set(outer.balancer.spans).subtracting(balancer.spans)
+  }
+
   /// Returns the roles for which the cluster does not use the default machines.
   private func rolesOverriding(_ outer: Description) -> Set<MachineEdit.List> {
-    var roles = Set(lists.filter { !$0.isGuess }.map(\.role) + countsPerDomain.map(\.role))
-    if spec["loadBalancers"]?.kind == .sequence { roles.insert(.balancers) }
+    let stated = lists.filter { !$0.isGuess && !$0.coversOnlySomeNodes(of: outer.lists) }
+    var roles = Set(stated.map(\.role) + countsPerDomain.map(\.role))
+    if spec["loadBalancers"]?.kind == .sequence || hasBalancer?.value == false {
+      roles.insert(.balancers)
+    }
 
     // The default members belong to the default topology, which is external unless stated. A
     // cluster with `etcd: stacked` does not inherit the hosts of an external etcd.
@@ -70,7 +91,7 @@ extension Description {
     inherit(\.endpoints, spans: { [$0.span] }, unless: { _ in !cluster.endpoints.isEmpty })
     inherit(\.topologies, spans: { [$0.span] }, unless: { _ in !cluster.topologies.isEmpty })
     inherit(\.goals, spans: { [$0.span] }, unless: { _ in !cluster.goals.isEmpty })
-    inherit(\.witnesses, spans: { [$0.span] }, unless: { _ in !cluster.witnesses.isEmpty })
+    inherit(\.witnesses, spans: \.spans, unless: { _ in cluster.statesWitnesses })
     inherit(\.lists, spans: \.spans, unless: { cluster.overrides(list: $0, ownRoles: ownRoles) })
     inherit(\.endpointLists, spans: \.list.spans, unless: { _ in !cluster.endpointLists.isEmpty })
     inherit(\.countsPerDomain, spans: { [$0.count.span] }, unless: { ownRoles.contains($0.role) })
@@ -81,9 +102,16 @@ extension Description {
 
   /// Returns whether the cluster replaces a default list: by its stated role, or under the same key.
   private func overrides(list: MachineList, ownRoles: Set<MachineEdit.List>) -> Bool {
+    let isLimitOnAPIServers =
+      list.coversOnlySomeNodes(of: lists) && !lists.contains(where: \.isOfAPIServers)
+    if isLimitOnAPIServers { return false }
     if ownRoles.contains(list.role), !list.isGuess { return true }
-    return lists.contains { $0.key == list.key && $0.role == list.role }
+    return lists.contains {
+      $0.key == list.key && $0.role == list.role && $0.isOfAPIServers == list.isOfAPIServers
+    }
   }
+
+  private var statesWitnesses: Bool { hasWitnessKey || !witnesses.isEmpty }
 
   private func overrides(spread: Spread) -> Bool {
     spreads.contains { $0.level == spread.level && $0.role == spread.role }
@@ -101,4 +129,11 @@ extension Description {
 extension Description.MachineList {
   /// The locations of the values that make up the list.
   fileprivate var spans: [Span] { machines.flatMap(\.origins).map(\.container.span).uniqued }
+}
+
+extension MachineRow {
+  /// The locations of the values that describe the machine.
+  fileprivate var spans: [Span] {
+    [span] + evidence + domains.map(\.span) + [address?.span].compactMap(\.self)
+  }
 }

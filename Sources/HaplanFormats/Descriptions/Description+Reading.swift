@@ -59,6 +59,7 @@ extension Description {
 
     var settingSpans =
       (versions + endpoints).map(\.span) + settings.map(\.flag.nameSpan) + balancer.spans
+    if let hasBalancer { settingSpans.append(hasBalancer.span) }
     if let endpointPolicy { settingSpans.append(endpointPolicy.span) }
     // An invalid free-form value counts too, because its problem is not reported for a plain spec.
     settingSpans += problems.compactMap(\.span)
@@ -85,6 +86,7 @@ extension Description {
       if let status = machine.status { spans.append(status.text.span) }
       if let isLearner = machine.isLearner { spans.append(isLearner.span) }
       if let lacksEtcd = machine.lacksEtcd { spans.append(lacksEtcd) }
+      spans += machine.componentLists.filter { !$0.placedComponents.isEmpty }.map(\.span)
     }
     return !spans.allSatisfy(specRanges.covers)
   }

@@ -21,6 +21,8 @@ package struct Description {
   var versions: [Located<String>] = []
   var endpoints: [Located<String>] = []
   package var topologies: [Located<EtcdCluster.Topology>] = []
+  /// The entries whose key names a topology, but whose value has no members.
+  var emptyTopologies: [DescriptionReader.Entry] = []
   var endpointPolicy: Located<EndpointPolicy>?
   package var workers: Located<Int>?
   var lists: [MachineList] = []
@@ -31,6 +33,8 @@ package struct Description {
   var countsPerDomain: [CountPerDomain] = []
   /// The etcd members that only vote, in addition to the other members.
   var witnesses: [MachineRow] = []
+  /// Whether a key gives the witnesses, even if it says that there are none.
+  var hasWitnessKey = false
   /// In a server list, every row, the machines that can take any role, and those that are ruled out.
   var rows: [(machine: MachineRow, isUsable: Bool)] = []
   var unassigned: [MachineRow] = []
@@ -45,6 +49,8 @@ package struct Description {
   /// The failure domains that the file describes, each with those that it is in.
   var places: [(domain: FailureDomain, outer: [FailureDomain])] = []
   var balancer = StatedBalancer()
+  /// The value of a switch such as `loadBalancer: true`.
+  var hasBalancer: Located<Bool>?
   var settings: [Setting] = []
   var goals: [Requirements.Survive] = []
   var unavailability: Located<Double>?
@@ -128,11 +134,25 @@ package struct Description {
     var coversOneDomain = false
     /// Whether the role is a guess, which any list with a stated role overrides.
     var isGuess = false
+    /// Whether the key gives the API servers, which may run on only some of the control-plane nodes.
+    var isOfAPIServers = false
     /// Another guess that the summary must show if the list is used.
     var assumption: Assumption?
 
     /// Whether the list gives names or addresses, rather than a number.
     var namesMachines: Bool { machines.first?.label != nil }
+
+    /// Returns whether this list has fewer API servers than another has control-plane nodes.
+    func coversOnlySomeNodes(of others: [MachineList]) -> Bool {
+      guard isOfAPIServers, !coversOneDomain else { return false }
+
+      let nodeLists = others.filter { $0.role == .nodes && !$0.isOfAPIServers && !$0.isGuess }
+      let countOverDomains = nodeLists.filter(\.coversOneDomain).map(\.countInService).reduce(0, +)
+      return machines.count < countOverDomains
+        || nodeLists.contains { machines.count < $0.countInService }
+    }
+
+    var countInService: Int { machines.count { $0.outOfService == nil } }
   }
 
   /// Failure domains that machines are distributed over.

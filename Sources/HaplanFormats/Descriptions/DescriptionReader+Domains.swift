@@ -73,7 +73,7 @@ extension DescriptionReader {
       let machines = unnamedMachines(number, value, origin: .domainCounts(entry.value), domains)
       add(
         machines, as: scope.role ?? .nodes, entry, coversOneDomain: true,
-        isRoleGuessed: scope.role == nil)
+        isRoleGuessed: scope.role == nil, scope)
     } else if value.kind == .sequence || value.text.contains(where: \.isNumber) {
       let domainScope = enterDomain(name, level: level, from: scope)
       // A string with a digit, such as `m4, m5`, lists hosts too.

@@ -53,8 +53,7 @@ extension DescriptionReader {
     let mayElectLeader =
       [nil, .controlPlane].contains(pathAndKeyTerms.subject) || namedComponent?.electsLeader == true
     if mayElectLeader {
-      if let keyTerms, let name = Self.electionFlag(key, keyTerms, pathAndKeyTerms: pathAndKeyTerms)
-      {
+      if let keyTerms, let name = Self.electionFlag(key, keyTerms, scope) {
         return (name, namedComponent)
       }
       if name.hasPrefix("leader-elect-") { return (name, namedComponent) }
@@ -103,9 +102,8 @@ extension DescriptionReader {
   }
 
   /// Returns the leader-election flag for a key such as `leaseDuration` or `leader_election`.
-  private static func electionFlag(_ key: String, _ keyTerms: KeyTerms, pathAndKeyTerms: KeyTerms)
-    -> String?
-  {
+  private static func electionFlag(_ key: String, _ keyTerms: KeyTerms, _ scope: Scope) -> String? {
+    let pathAndKeyTerms = scope.pathTerms + keyTerms
     let hasOnlyElectionTerms = keyTerms.hasOnly { term in
       switch term {
       case .election, .timing, .duration, .interval, .unit, .enabled: true
@@ -129,10 +127,23 @@ extension DescriptionReader {
     {
       return timingFlag
     }
+    if keyTerms.timing != nil, let mapping = scope.mapping, isAmongLeaseTimings(key, in: mapping) {
+      return timingFlag
+    }
 
     // Many programs have a retry timeout, so elsewhere only an exact name such as `retryPeriod` counts.
     let bareName = KeyTerms.words(of: key).filter { KeyTerms($0)?.addsAtMostUnit != true }.joined()
     return LeaderElection.Timing(spelled: bareName) == nil ? nil : timingFlag
+  }
+
+  /// Returns whether a key is one of a set such as `{lease: 8s, renew: 5s, retry: 1s}`. The values must
+  /// be written alike, because `retry: 3` beside durations with units may be a number of attempts.
+  private static func isAmongLeaseTimings(_ key: String, in mapping: DataNode) -> Bool {
+    guard let value = mapping[key], value.text.first?.isNumber == true else { return false }
+
+    let timings = mapping.entries.filter { ($0.value.number == nil) == (value.number == nil) }
+      .compactMap { KeyTerms($0.key.text)?.timing }
+    return timings.contains(.lease) && timings.contains(.renewDeadline)
   }
 
   // MARK: Keys
@@ -293,6 +304,8 @@ extension DescriptionReader {
 
   /// Reads a mapping from the names of flags to their values.
   private mutating func readFlags(in mapping: DataNode, _ scope: Scope) {
+    var scope = scope
+    scope.mapping = mapping
     var entries = Array(mapping.entries)[...]
     while let entry = entries.popFirst() {
       let keyTerms = KeyTerms(entry.key.text)

@@ -24,10 +24,14 @@ extension DescriptionReader {
       return keyTerms.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
     }
 
-    // A name without a value or with a digit is a host. Any other needs an address, role or
-    // location.
+    // A name without a value or with a digit is a host. Any other needs an address, a role,
+    // components or a location.
     if entry.value.isNull || entry.key.text.contains(where: \.isNumber) { return true }
+    if entry.value.kind == .sequence {
+      return ComponentList(roles: entry.value, key: entry.key.text) != nil
+    }
     return entry.value.entries.contains { field in
+      if ComponentList(field)?.running.isEmpty == false { return true }
       if let terms = KeyTerms(field.key.text), terms.has(.address) || terms.has(.role) {
         return true
       }
@@ -53,21 +57,41 @@ extension DescriptionReader {
       guard hasOwnMachines else { return false }
       for index in items.indices { items[index].roles.append(roleOfKey) }
     } else if !isServerList, !items.contains(where: \.statesRole) {
-      // Infer the roles. A server list is exempt, because its servers may be spares.
-      let names = items.map { $0.machine.name?.value ?? "" }
-      if names.contains(where: { !RoleWords.roles(inName: $0).isEmpty }) {
-        for index in items.indices { items[index].roles = Self.roles(ofHostNamed: names[index]) }
-        result.guesses.append(Located(.rolesFromNames, entry.key.span))
-      } else {
-        // Nothing suggests a role. These are the control-plane nodes, unless another list states them.
-        for index in items.indices { items[index].roles = [.controlPlane] }
-        isRoleGuessed = true
-      }
+      // A server list is exempt, because its servers may be spares.
+      isRoleGuessed = inferRoles(of: &items, listedAt: entry.key.span)
     }
 
     addByRole(items, listedIn: entry, isRoleGuessed: isRoleGuessed, scope)
     for item in items { readDetails(of: item, scope) }
     return true
+  }
+
+  /// Gives each item the roles that its name or its components suggest, and returns whether the
+  /// list is only assumed to have the control-plane nodes.
+  private mutating func inferRoles(of items: inout [MachineItem], listedAt span: Span) -> Bool {
+    let names = items.map { $0.machine.name?.value ?? "" }
+    let usesNames = names.contains { !RoleWords.roles(inName: $0).isEmpty }
+    if usesNames { result.guesses.append(Located(.rolesFromNames, span)) }
+
+    // Lists that never name the API server are partial, and so do not show which machines are workers.
+    let listOfAPIServer = items.flatMap(\.machine.componentLists).first {
+      $0.components.contains(.apiServer)
+    }
+    var isGuess = false
+    for (index, name) in names.enumerated() {
+      let list = items[index].machine.componentLists.first { $0.key == listOfAPIServer?.key }
+      if let list, RoleWords.roles(inName: name).isEmpty {
+        items[index].roles = list.impliedRoles
+        isGuess = isGuess || listOfAPIServer?.namesKubernetes == false
+      } else if usesNames {
+        items[index].roles = Self.roles(ofHostNamed: name)
+      } else {
+        // Nothing suggests a role. This is a control-plane node, unless another list states them.
+        items[index].roles = [.controlPlane]
+        isGuess = true
+      }
+    }
+    return isGuess && !usesNames
   }
 
   /// Whether the file is read as an inventory of servers, not all of which are in the cluster.
@@ -121,7 +145,7 @@ extension DescriptionReader {
       let machines = itemsWithRole.flatMap { self.machines(of: $0, scope) }
       add(
         machines, as: role, entry, coversOneDomain: !scope.domains.isEmpty,
-        isRoleGuessed: isRoleGuessed)
+        isRoleGuessed: isRoleGuessed, scope)
     }
   }
 
@@ -154,6 +178,7 @@ extension DescriptionReader {
     guard !item.isWorker else { return markAsRead(item.span) }
     result.problems += item.problems
     guard item.machine.outOfService == nil, !item.controlPlaneRoles.isEmpty else { return }
+    noteComponents(of: item)
 
     var machineScope = scope
     let name = item.poolSize == nil ? item.machine.label?.value : nil
@@ -173,10 +198,19 @@ extension DescriptionReader {
     }
   }
 
+  /// Records what a list of components shows besides their place.
+  private mutating func noteComponents(of item: MachineItem) {
+    for list in item.machine.componentLists where !list.listsRoles {
+      if list.namesKubernetes { result.namesKubernetes = true }
+      if list.running == [.etcd], item.controlPlaneRoles == [.members] { markAsRead(list.span) }
+    }
+  }
+
   /// Reads a witness, a list of them, their number, or whether there is one.
   mutating func readWitnesses(_ entry: Entry, _ scope: Scope) -> Bool {
     let value = entry.value
     guard !scope.isInsideMachine, scope.role != .balancers else { return false }
+    result.hasWitnessKey = true
     if let number = Self.witnessCount(in: value) {
       result.witnesses += unnamedMachines(number, value, origin: .count(value), scope.domains)
       return true
@@ -194,7 +228,7 @@ extension DescriptionReader {
   private static func witnessCount(in value: DataNode) -> Int? {
     if let number = value.number { return number }
     if let isOn = value.boolean { return isOn ? 1 : 0 }
-    return value.text == "none" ? 0 : nil
+    return value.saysNone ? 0 : nil
   }
 
   /// Returns the single witness in `w1` or `{name: w1, zone: c}`, or else the items of a list.
@@ -278,14 +312,15 @@ extension DescriptionReader {
   /// Records a list. One such as `etcd_servers` is kept apart, because it may be `--etcd-servers` instead.
   mutating func add(
     _ machines: [MachineRow], as role: MachineEdit.List, _ entry: Entry, coversOneDomain: Bool,
-    isRoleGuessed: Bool
+    isRoleGuessed: Bool,
+    _ scope: Scope
   ) {
     // A finding points at the number in `masters: 3`, but at the key of a list.
     let span = entry.value.number == nil ? entry.key.span : entry.value.span
     let list = Description.MachineList(
       role: role, key: entry.key.text, span: span, machines: machines,
-      coversOneDomain: coversOneDomain,
-      isGuess: isRoleGuessed)
+      coversOneDomain: coversOneDomain, isGuess: isRoleGuessed,
+      isOfAPIServers: role == .nodes && scope.pathTerms.subject == .component(.apiServer))
     if let setting = endpointsSetting(list, entry) {
       result.endpointLists.append((list, setting))
     } else {

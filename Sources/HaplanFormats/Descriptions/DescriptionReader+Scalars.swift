@@ -15,6 +15,9 @@ extension DescriptionReader {
       let isDomainName = keyTerms.domainType != nil && entry.value.text.count <= 2
       if !isDomainName { return readSwitch(entry, isOn: isOn, keyTerms: keyTerms, scope) }
     }
+    if entry.value.saysNone, readBalancerSwitch(Located(false, entry.value.span), keyTerms, scope) {
+      return true
+    }
     // A version is read as a string, even if it looks like a number.
     if let number = entry.value.number, !keyTerms.has(.version) {
       return readNumber(number, entry, keyTerms, scope)
@@ -23,35 +26,6 @@ extension DescriptionReader {
     // `facts.known` returns the text, unless it is a placeholder such as `TODO`.
     guard let text = facts.known(entry.value, entry.key.text) else { return false }
     return readString(text, of: entry, keyTerms: keyTerms, scope)
-  }
-
-  /// Reads `keepalived: true`, `enabled: true` or `external_etcd: false`.
-  private mutating func readSwitch(_ entry: Entry, isOn: Bool, keyTerms: KeyTerms, _ scope: Scope)
-    -> Bool
-  {
-    if keyTerms.terms.count == 1, let kind = keyTerms.balancerKinds.first, scope.role == .balancers
-    {
-      if isOn {
-        readBalancerKinds(keyTerms, at: entry.key.span, scope)
-        return true
-      }
-      // `keepalived: false` adds nothing. `managed: false` rules out a cloud load balancer, and so
-      // implies load balancer hosts that may be unlisted.
-      if kind != .cloud {
-        markAsRead(entry.value.span)
-        return true
-      }
-    }
-
-    if keyTerms.terms == [.enabled] {
-      // `enabled: true` adds nothing. `readMapping` handles the sections that can be disabled.
-      if isOn { markAsRead(entry.value.span) }
-      return isOn
-    }
-
-    // The vocabulary reads `no` as "number", so `no_external_etcd: true` would lose its negation.
-    guard !keyTerms.has(.count) else { return false }
-    return readTopology(isOn: isOn, entry, keyTerms, scope)
   }
 
   /// Reads a string as the first of these that fits: failure domains, the managing tool, a keyword,
@@ -170,25 +144,7 @@ extension DescriptionReader {
     let machines = unnamedMachines(number, entry.value, origin: .count(entry.value), scope.domains)
     add(
       machines, as: role, entry, coversOneDomain: !scope.domains.isEmpty,
-      isRoleGuessed: isRoleGuessed)
-    return true
-  }
-
-  /// Reads `external_etcd: true`, `stacked: false` or `etcd_on_masters: true`.
-  mutating func readTopology(isOn: Bool, _ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope)
-    -> Bool
-  {
-    let subjects = scope.pathTerms.subjects
-    let isAboutEtcd = subjects.last == .component(.etcd)
-    let isOnNodes =
-      keyTerms.subjects.contains(.controlPlane) && subjects.contains(.component(.etcd))
-    // Unlike `external`, `stacked` can only be about etcd.
-    let saysStacked = entry.key.text.inLowercase.hasSubstring("stacked")
-    guard isAboutEtcd || isOnNodes || saysStacked else { return false }
-    guard let topology = keyTerms.topology ?? (isOnNodes ? .stacked : nil) else { return false }
-
-    let opposite: EtcdCluster.Topology = topology == .stacked ? .external : .stacked
-    result.topologies.append(Located(isOn ? topology : opposite, entry.key.span))
+      isRoleGuessed: isRoleGuessed, scope)
     return true
   }
 

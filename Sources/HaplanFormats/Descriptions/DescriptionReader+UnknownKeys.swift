@@ -76,6 +76,7 @@ extension DescriptionReader {
 
     var scope = outer.entering(sectionTerms ?? KeyTerms(), at: section.key)
     guard Self.mayHoldClusterSettings(section, scope) else { return }
+    scope.mapping = section.value
     // A key such as `target` can mean backends, but here it is only a heading.
     if scope.pathTerms.has(.backends) { scope.pathTerms = outer.pathTerms }
 

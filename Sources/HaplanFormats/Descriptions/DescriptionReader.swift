@@ -19,6 +19,8 @@ package struct DescriptionReader {
     var domains: [FailureDomain] = []
     /// The enclosing keys, outermost first.
     var path: [DataNode] = []
+    /// The mapping that has the value.
+    var mapping: DataNode?
 
     /// Stands for a pool or a machine without a name, whose flags apply to all machines.
     static let unnamedMachine = ""
@@ -64,11 +66,12 @@ package struct DescriptionReader {
     var reader = DescriptionReader(
       result: Description(root: body), facts: facts, wrapper: wrapper, skipped: skipped)
     reader.result.entries = entries
-    for entry in entries { reader.visit(entry, Scope()) }
+    for entry in entries { reader.visit(entry, Scope(mapping: body)) }
 
     reader.readUnknownKeys()
     for (entry, scope) in reader.sections { reader.readUnambiguousKeys(below: entry, scope) }
     reader.result.marks = facts.takeMarks()
+    reader.result.dropEmptyTopologies()
 
     // k3s and RKE2 call a control-plane node a server.
     for (index, list) in reader.result.lists.enumerated()
@@ -122,8 +125,9 @@ package struct DescriptionReader {
   }
 
   private func shouldSkip(_ entry: Entry, _ keyTerms: KeyTerms?, in outer: Scope) -> Bool {
-    // An empty collection says nothing, unless its key does: `stacked: {}`.
-    let isEmpty = entry.value.kind != .scalar && entry.value.count == 0 && keyTerms?.topology == nil
+    // An empty collection says nothing, unless its key does: `stacked: {}` or `witnesses: []`.
+    let isKeyStatement = keyTerms?.topology != nil || keyTerms?.has(.witness) == true
+    let isEmpty = entry.value.kind != .scalar && entry.value.count == 0 && !isKeyStatement
     if entry.key.text.hasPrefix("x-") || isEmpty || skipped.contains(entry.key.span) { return true }
 
     // Below `workers`, only a key such as `count` or `hosts` matters.
@@ -145,6 +149,8 @@ package struct DescriptionReader {
   mutating func markAsRead(_ span: Span) { result.inert.append(span) }
 
   mutating func descend(_ mapping: DataNode, _ scope: Scope) {
+    var scope = scope
+    scope.mapping = mapping
     for entry in mapping.entries { visit(entry, scope) }
   }
 
@@ -224,20 +230,6 @@ package struct DescriptionReader {
       return readMachines(entry, scope)
     }
     descend(entry.value, scope)
-    return true
-  }
-
-  /// Reads a load balancer, a VIP or an etcd topology that has `enabled: false`.
-  private mutating func readDisabledSection(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope)
-    -> Bool
-  {
-    let isAboutBalancer = keyTerms.subject == .loadBalancer || keyTerms.has(.vip)
-    if !isAboutBalancer {
-      guard keyTerms.topology != nil, readTopology(isOn: false, entry, keyTerms, scope) else {
-        return false
-      }
-    }
-    markAsRead(entry.value.span)
     return true
   }
 
@@ -323,6 +315,9 @@ extension DataNode {
 
   /// Whether the value is null, an empty string or an empty collection.
   var isBlank: Bool { kind == .scalar ? !isNonEmptyScalar : count == 0 }
+
+  /// Whether the value is a word that turns something off, other than a Boolean.
+  var saysNone: Bool { ["none", "disabled"].contains(text.inLowercase) }
 
   /// The parts of a scalar between commas and spaces.
   var listedWords: [Located<String>] {

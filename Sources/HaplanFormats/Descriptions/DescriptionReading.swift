@@ -13,6 +13,7 @@ package struct DescriptionReading {
   let otherProblems: [InputProblem]
   /// The unread parts, of which an unknown section is one.
   let unread: [UnreadPart]
+  private let known: UnreadPart.KnownFacts
   /// The entries that are invalid in a spec, and that the description has not read either.
   private let rejected: [RejectedEntry]
   /// Whether the description has a key for its nodes or for etcd, even with an unreadable value.
@@ -28,13 +29,21 @@ package struct DescriptionReading {
     let facts = FactReader(input, isRunnable: false)
     let cluster = DescribedCluster(description)
     self.cluster = cluster
-    part = cluster.fragment(facts)
+    var part = cluster.fragment(facts)
 
     // Find the text that no fact came from. A fully valid spec has no `entries` to check.
     let remainder = Remainder(
       of: description.entries, used: description.entries.isEmpty ? [] : cluster.usedText(of: part),
       machines: cluster.lists.values.flatMap(\.machines))
-    unread = remainder.parts.filter { !$0.isEmpty }
+    let isStacked = description.topologies.first?.value == .stacked
+    unread = remainder.parts.filter { !$0.isEmpty && !(isStacked && $0.isBlankEndpointList) }
+    known = UnreadPart.KnownFacts(cluster, part: part)
+    if !known.timingSpans.isEmpty {
+      let leaves = unread.prefix(Self.maxExamined).flatMap(\.leaves).prefix(Self.maxExamined)
+      part.addUnknownTimings(for: Array(leaves), given: known)
+    }
+    self.part = part
+
     rejected = description.spec.rejected.filter {
       !$0.entry.value.scalarSpans.contains(where: remainder.isUsed)
         && !remainder.isUsed($0.entry.key.span)
@@ -89,7 +98,6 @@ package struct DescriptionReading {
 
   /// The marks for the unread values, one for each key. A mark with a concern becomes a warning.
   private var leafMarks: [TextMark] {
-    let known = UnreadPart.KnownFacts(cluster, requirements: part.stated.requirements)
     var marks: [TextMark] = []
     var hintsBySection: [[String]: [TextMark.Hint?]] = [:]
     for (index, (name, leaves)) in leavesByName.enumerated() {

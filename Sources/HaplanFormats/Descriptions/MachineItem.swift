@@ -173,7 +173,11 @@ struct MachineItem {
       let isRead =
         !isDoubtful(field)
         && (readStatusOrDomain(field, isInServerList: isInServerList) || read(field))
-      if !isRead { otherFields.append(field) }
+      if isRead { continue }
+
+      // Whether a list of software is used depends on the other machines.
+      if let list = ComponentList(field) { machine.componentLists.append(list) }
+      otherFields.append(field)
     }
   }
 
@@ -219,7 +223,7 @@ struct MachineItem {
     if DescriptionReader.isEndpointsFlag(field.key.text) { return false }
 
     if readBalancerSetting(value, keyTerms) { return true }
-    if readRoleOrType(value, keyTerms) { return true }
+    if readRoleOrType(field, keyTerms) { return true }
     if readPoolSize(field, keyTerms) { return true }
     return readNameOrAddress(field, keyTerms)
   }
@@ -257,7 +261,8 @@ struct MachineItem {
   }
 
   /// Reads `role: master` or `type: haproxy`. A type need not be a role: it may be `m5.large`.
-  private mutating func readRoleOrType(_ value: DataNode, _ keyTerms: KeyTerms) -> Bool {
+  private mutating func readRoleOrType(_ field: Entry, _ keyTerms: KeyTerms) -> Bool {
+    let value = field.value
     let isRoleKey = keyTerms.has(.role)
     let isTypeKey = keyTerms.has(.layout)
     // `node_role` qualifies, but `role_name` does not.
@@ -265,7 +270,7 @@ struct MachineItem {
     guard isRoleKey || isTypeKey, hasNoOtherMeaning else { return false }
 
     machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
-    if isRoleKey || Self.namesRole(value) { readRoles(value) }
+    if isRoleKey || Self.namesRole(value) { readRoles(value, key: field.key.text) }
     return true
   }
 
@@ -335,8 +340,9 @@ struct MachineItem {
   }
 
   /// Reads `master`, `master, etcd` or `[master, etcd]`, and reports a misspelled role.
-  mutating func readRoles(_ node: DataNode) {
+  mutating func readRoles(_ node: DataNode, key: String = "role") {
     statesRole = true
+    if let list = ComponentList(roles: node, key: key) { machine.componentLists.append(list) }
     roleText = roleText ?? node.oneOrMore.map(\.value).joined(separator: ", ")
     for text in node.oneOrMore {
       let words = text.value.split { $0 == "," || $0 == " " }.map(String.init)

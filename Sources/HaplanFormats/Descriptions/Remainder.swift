@@ -102,8 +102,12 @@ package struct Remainder {
       if !isPartlyUsed(node), !node.isAlias, KeyTerms(key.text)?.level != nil {
         return parts.append(UnreadPart(key: key, value: node, context: outer))
       }
+      inner.section = node
+      inner.sequence = nil
       for entry in node.entries { visit(entry, in: inner) }
     case .sequence:
+      var outer = outer
+      outer.sequence = node
       for item in node.items { visit(item, under: key, outer: outer, inner: inner) }
     case .scalar where isCommandLine(node):
       visitArguments(of: node, under: key, outer: outer, inner: inner)

@@ -11,6 +11,7 @@ struct SuggestedYAML {
   let context: UnreadPart.Context
 
   static let stateExample = "{name: m3, status: retired}"
+  static let componentsExample = "masters: [{name: m1, components: [apiserver, scheduler]}]"
   private static let nodesWithRoles = "nodes: [{name: m1, role: master}]"
 
   /// The example for the first topic that the key is about; `nil` if the key cannot change the verdict.
@@ -107,7 +108,11 @@ struct SuggestedYAML {
     // The lease of kube-vip is not that of the controllers, and `renewTime` is not a duration.
     let isTimestamp = key.inLowercase.hasSuffix("time")
     guard let timing = keyTerms.timing, !isAboutBalancers, !isTimestamp else { return nil }
-    return "\(timing.flag): \(GoDuration.format(timing.standard))"
+    return Self.example(of: timing)
+  }
+
+  static func example(of timing: LeaderElection.Timing) -> String {
+    "\(timing.flag): \(GoDuration.format(timing.standard))"
   }
 
   private var domainExample: String? {
@@ -130,6 +135,7 @@ struct SuggestedYAML {
     case .loadBalancer: "loadBalancers: {count: 2, vip: 10.0.0.10}"
     case .component(.etcd): "etcd: {members: [e1, e2, e3]}"
     case .component(.apiServer) where isNumber: "masters: [m1, m2, m3]"
+    case .component where !isNumber && keyTerms.has(.machines): Self.componentsExample
     case .component(let component): isNumber ? nil : "\(component.program): {flags: [--NAME=VALUE]}"
     case .worker: nil
     case nil: context.path.isEmpty && !isNumber ? Self.nodesWithRoles : nil

@@ -10,11 +10,16 @@ extension UnreadPart {
     let machineNames: HostTable
     let counts: [MachineEdit.List: Int]
     let requirements: Requirements?
+    /// The locations of the leader-election timings.
+    let timingSpans: [Span]
 
-    init(_ cluster: DescribedCluster, requirements: Requirements?) {
+    init(_ cluster: DescribedCluster, part: ClusterFragment) {
       machineNames = HostTable(cluster.lists.values.flatMap(\.machines).flatMap(\.hosts))
       counts = cluster.lists.mapValues(\.machines.count)
-      self.requirements = requirements
+      requirements = part.stated.requirements
+      timingSpans = part.flagSets.flatMap(\.flags).filter {
+        LeaderElection.Timing(rawValue: $0.name) != nil
+      }.map(\.nameSpan)
     }
   }
 
@@ -22,6 +27,10 @@ extension UnreadPart {
   /// set if the same key has the same value elsewhere, as a failure domain of several machines would.
   func concern(given known: KnownFacts, isValueRepeated: Bool) -> TextMark.Concern? {
     if isAboutAnotherTopic { return nil }
+    if let timing = intendedTiming(given: known) {
+      return .init(
+        hint: bestHint(example: SuggestedYAML.example(of: timing)), isAboutMachines: false)
+    }
     if isFlag {
       // The flag is a word of a command line, or else a key in a section such as `extraArgs`.
       return Self.hint(forFlag: flag?.value ?? key.text).map {
@@ -30,6 +39,7 @@ extension UnreadPart {
     }
     if let concern = requirementConcern(stated: known.requirements) { return concern }
 
+    if let hint = placementHint(given: known) { return .init(hint: hint, isAboutMachines: false) }
     if repeatsDefault(given: known) { return nil }
     // Any remaining Boolean requirement, such as `requirements: {encrypted: false}`, is not about failures.
     if isInRequirementsSection, value.boolean != nil { return nil }
@@ -58,7 +68,7 @@ extension UnreadPart {
   private var terms: KeyTerms? { KeyTerms(key.text) ?? KeyTerms.ifLastWordIsKnown(key.text) }
 
   /// Whether the entry is in a section that is unrelated to the control plane, such as `dns`.
-  private var isAboutAnotherTopic: Bool {
+  var isAboutAnotherTopic: Bool {
     // `backup_masters` are masters, although `backup` is another topic.
     let keys = context.path + (terms?.subject == .controlPlane ? [] : [key.text])
     // Anything below `requirements` is a requirement, whatever its topic.
@@ -111,9 +121,9 @@ extension UnreadPart {
       // `state: BACKUP` is a keepalived role, and does not mean that the machine is down.
       return ["master", "backup", "primary", "secondary", "standby", "passive"].contains(
         value.text.inLowercase)
-    case .component(.controllerManager), .component(.scheduler):
+    case .component:
       // One replica on each control-plane node is the default.
-      return keyTerms.has(.count) && value.number == known.counts[.nodes]
+      return replicaCount != nil && replicaCount == known.counts[.nodes]
     case nil:
       // If the control-plane nodes are known, a node pool without a role holds workers.
       guard known.counts[.nodes] != nil, !context.isInMachineList, !keyTerms.has(.role) else {

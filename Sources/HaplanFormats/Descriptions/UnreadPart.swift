@@ -11,6 +11,10 @@ package struct UnreadPart {
     var terms = KeyTerms()
     /// The list of machines that the part is in.
     var list: DataNode?
+    /// The mapping that has the key; `nil` at the top level.
+    var section: DataNode?
+    /// The list that the value is an item of.
+    var sequence: DataNode?
 
     var isInMachineList: Bool { list != nil }
   }
@@ -83,6 +87,9 @@ package struct UnreadPart {
   /// Whether the part says nothing. An empty list of backends or etcd endpoints may mean that there are none.
   var isEmpty: Bool { value.isBlank && !listsTargets }
 
+  /// Whether the part is a blank `etcd_servers`, which stacked etcd does not need.
+  var isBlankEndpointList: Bool { value.isBlank && DescriptionReader.isEndpointsFlag(key.text) }
+
   /// Whether the key lists a load balancer's backends or the API servers' etcd endpoints.
   var listsTargets: Bool {
     if DescriptionReader.isEndpointsFlag(key.text) { return true }
@@ -104,11 +111,13 @@ package struct UnreadPart {
 
     var inner = context
     inner.path.append(key.text)
+    inner.sequence = nil
     inner.terms = context.terms + (keyTerms ?? KeyTerms.ifLastWordIsKnown(key.text) ?? KeyTerms())
-    let entries = mappings.flatMap(\.entries).filter {
-      !HarmlessKeys.contains($0, below: inner.path)
+    return mappings.flatMap { mapping in
+      inner.section = mapping
+      let entries = mapping.entries.filter { !HarmlessKeys.contains($0, below: inner.path) }
+      return entries.flatMap { UnreadPart(key: $0.key, value: $0.value, context: inner).leaves }
     }
-    return entries.flatMap { UnreadPart(key: $0.key, value: $0.value, context: inner).leaves }
   }
 
   /// Returns the entries below a node at any depth, apart from the harmless ones.

@@ -36,6 +36,7 @@ extension MachineItem {
       || MachineState(key: key, value: cell.value.text) != nil
       || [.down, .removed].contains(MachineState(word: cell.value.text))
       || UnreadPart.suggestedType(ofKey: key) != nil
+      || ComponentList(cell)?.components.isEmpty == false
       || DescriptionReader.knownFlags[Words.normalized(key)] != nil
   }
 
@@ -117,7 +118,7 @@ extension MachineItem {
       return false
     } else if MachineState(word: text) != .inService, text.inLowercase != "spare" {
       let earlier = roles
-      readRoles(value)
+      readRoles(value, key: heading)
       roles = (earlier + found).uniqued
       hasUnknownRole = roles.isEmpty
       machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)

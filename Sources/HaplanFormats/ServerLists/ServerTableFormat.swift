@@ -73,6 +73,13 @@ package enum ServerTableFormat: Format {
       return record
     }
     guard var part = ClusterFragment.nodes(records, isList: true) else { return nil }
+    for machine in lists[.nodes]?.machines ?? [] where !machine.missingComponents.isEmpty {
+      guard let index = part.nodes.firstIndex(where: { $0.name == machine.label?.value }) else {
+        continue
+      }
+      part.nodes[index].components.subtract(machine.missingComponents)
+    }
+
     part.name = reading.cluster.description.clusterName
     part.balancers = reading.part.balancers
     part.stated.balancersStatedAt = reading.part.stated.balancersStatedAt

@@ -73,9 +73,9 @@ extension DescriptionEditing {
   // MARK: Roles
 
   /// Returns whether a step adds or removes one of these roles. A step for a control-plane node also
-  /// affects the etcd member and the load balancer on that node.
+  /// affects the components and the load balancer on that node.
   private func isRoleAffected(_ subjects: [Term.Subject], by step: Step) -> Bool {
-    subjects.compactMap { MachineEdit.List($0) }.contains { step.role == .nodes || $0 == step.role }
+    subjects.contains { step.role == .nodes ? $0 != .worker : MachineEdit.List($0) == step.role }
   }
 
   private func isRoleAffected(_ word: Located<String>, by step: Step) -> Bool {
@@ -189,7 +189,7 @@ extension DescriptionEditing {
   }
 
   /// Adapts one entry of an existing machine, `step.machine`, for the new machine that is copied from it.
-  /// Only a failure domain, a state or a role is adapted. Any other entry yields `nil`, for the default handling.
+  /// Only a failure domain, a state, a role or a list of components is adapted. Any other entry yields `nil`, for the default handling.
   func adapt(_ entry: WrittenChild, for step: Step) -> SiblingCopy.Field? {
     let value = entry.value
     guard let key = entry.key?.text, value.kind != .mapping else { return nil }
@@ -203,9 +203,22 @@ extension DescriptionEditing {
     }
     // A new machine is up and votes, even if the existing one does not.
     if marksAsLearnerOrDown(value, machine: step.machine) { return .omitted }
+    if step.machine.componentLists.contains(where: { $0.span == value.span && !$0.listsRoles }) {
+      return componentsField(value, of: step.machine)
+    }
 
     guard let keyTerms else { return nil }
     return roleField(key: key, terms: keyTerms, value: value, of: step)
+  }
+
+  /// Returns the list of components for a new machine. A new node runs them all, so it gets no list
+  /// rather than an incomplete one.
+  private func componentsField(_ list: DataNode, of model: MachineRow) -> SiblingCopy.Field {
+    guard model.runsAllComponents else { return .omitted }
+    if list.isAlias { return .value(text.file.text(list.span)) }
+
+    let isListOfNames = list.kind == .sequence && list.texts.count == list.count
+    return .value(isListOfNames ? roleValue(list.texts, like: list) : list.flowText)
   }
 
   /// Returns `rack` for a key such as `Rack no.`.

@@ -57,7 +57,19 @@ package struct DescriptionEditing {
     for container in others.map(\.origin.container.resolved.index).uniqued {
       parts.append(edits(others.filter { $0.origin.container.resolved.index == container }))
     }
-    return (parts + [newGroupEdits(opening), spreadEdits(changes)]).allJoined
+    let replicas = replicaEdits(growth: (changes[.nodes] ?? []).growth)
+    return (parts + [newGroupEdits(opening), spreadEdits(changes), replicas]).allJoined
+  }
+
+  /// Returns the edits that keep a count such as `scheduler: {replicas: 3}` equal to the number of nodes.
+  private func replicaEdits(growth: Int) -> [TextEdit] {
+    guard growth != 0, let nodes = cluster.lists[.nodes]?.machines else { return [] }
+
+    // A count of API servers that was read is one of the nodes' origins, and has its own step.
+    let remainder = Remainder(of: Array(root.entries), used: nodes.flatMap(\.evidence))
+    return remainder.parts.flatMap(\.leaves)
+      .filter { $0.replicaCount == nodes.count && !$0.value.isAlias && root.span.contains($0.span) }
+      .map { TextEdit($0.value.valueSpan, String(nodes.count + growth)) }
   }
 
   /// Returns the edits that point the endpoint at `host`, and that add it as a VIP if it is new.
@@ -74,6 +86,14 @@ package struct DescriptionEditing {
     let vip = (key: "vip", value: text.scalar(host))
     let kind = (key: "type", value: text.scalar(LoadBalancer.Kind.kubeVIP.rawValue))
     let entry = needsBalancer ? (key: "loadBalancer", value: text.mapping([kind, vip])) : vip
+    // The new load balancer takes the place of `loadBalancer: false`.
+    if needsBalancer, let hasBalancer = description.hasBalancer,
+      let old = root.path(to: hasBalancer.span).last, old.value.kind == .scalar
+    {
+      let replacement = TextEdit(
+        old.span, "\(text.scalar(entry.key, like: old.key)): \(entry.value)")
+      return (endpoints + [[replacement]]).allJoined
+    }
     // A VIP takes the place of the load balancer's IP address, which would not be read beside it.
     if let address = description.balancer.address, let old = root.path(to: address.span).last,
       singleBalancerHost == nil, description.balancer.sharedDNSName == nil,
@@ -118,9 +138,9 @@ package struct DescriptionEditing {
     func steps(_ change: MachineEdit, of machine: MachineRow) -> [Step] {
       machine.origins.map { Step(change: change, role: role, machine: machine, origin: $0) }
     }
-    let voters = machines.filter { $0.isLearner?.value != true && $0.lacksEtcd == nil }
+    let models = machines.filter { $0.isLearner?.value != true && $0.runsAllComponents }
     let peer =
-      voters.last { domain(of: $0)?.names.first == change.destination } ?? voters.last
+      models.last { domain(of: $0)?.names.first == change.destination } ?? models.last
       ?? machines.last
     guard change.action != .add else { return peer.map { steps(change, of: $0) } }
     guard
