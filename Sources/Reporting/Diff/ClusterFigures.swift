@@ -26,7 +26,7 @@ package struct ClusterFigures {
 
   package let figures: [Figure]
   package let summary: Summary
-  /// Whether the input shows if the control plane survives a failure.
+  /// Whether the input shows if the control plane survives a failure, once every component starts.
   package let hasVerdict: Bool
   /// How well the input shows the way from clients to the API.
   package let clientAccess: ClientAccess
@@ -43,7 +43,8 @@ package struct ClusterFigures {
     let evaluated =
       assessment.cluster.isControlPlaneComplete
       ? assessment.assumingTypicalTopology?.assessment ?? assessment : assessment
-    hasVerdict = evaluated.status(of: .controlPlane) == .down || evaluated.machineTolerance != nil
+    let started = evaluated.withoutStartupFailures
+    hasVerdict = started.status(of: .controlPlane) == .down || started.machineTolerance != nil
     working = evaluated.onceStarted ?? evaluated
     if working.coversClientAccess {
       clientAccess = working.missingClientAccessFact == nil ? .known : .assumed

@@ -1,10 +1,16 @@
 import FaultTolerance
 import HaplanKit
+import Reporting
+import Rules
+import Syntax
 import TestSupport
 import Testing
 
 /// Ansible only warns about a duplicate key, and uses the last value.
 @Suite struct RepeatedVariableTests {
+  private static let hosts =
+    "[kube_control_plane]\nnode1\nnode2\nnode3\n[etcd:children]\nkube_control_plane\n"
+
   private static func inventory(vars: String = "{}", first: String = "{}", more: String = "")
     -> [String: String]
   {
@@ -29,9 +35,9 @@ import Testing
     inventory(vars: "{timezone: UTC, timezone: CET}"),
     inventory(vars: "{clock: {timezone: UTC, timezone: CET}}"),
     inventory(first: "{timezone: UTC, timezone: CET}"),
-    ["hosts.ini": SampleConfig.inventory, "group_vars/all.yml": "timezone: UTC\ntimezone: CET\n"],
+    ["hosts.ini": hosts, "group_vars/all.yml": "timezone: UTC\ntimezone: CET\n"],
     [
-      "hosts.ini": SampleConfig.inventory,
+      "hosts.ini": hosts,
       "host_vars/node2.yml": "clock:\n  timezone: UTC\n  timezone: CET\n",
     ],
   ])

@@ -1,7 +1,9 @@
 import ClusterModel
 import FaultTolerance
 import HaplanKit
+import Reporting
 import Rules
+import Syntax
 import TestSupport
 import Testing
 

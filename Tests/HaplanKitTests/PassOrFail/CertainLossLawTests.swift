@@ -74,7 +74,7 @@ import Testing
 
   @Test(arguments: [
     // The change supplies the size of etcd, or the zone of the only node.
-    (Design(nodes: "count: 1"), Design(nodes: "count: 1", etcd: counted), false),
+    (Design(balancers: "count: 1"), Design(etcd: counted, balancers: "count: 1"), false),
     (Design(nodes: "count: 1"), Design(nodes: "zones: {a: 1}"), false),
     // It removes a spare node, or the weakness itself.
     (Design(), Design(nodes: "count: 2"), false),

@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import Reporting
 import Rules
 import TestSupport
 import Testing
@@ -59,21 +60,25 @@ import Testing
     #expect(try status(of: description) == expected)
   }
 
-  @Test(arguments: [(1, Severity.error), (2, .warning)])
-  func `a single point of failure that rests on a guess is at most a warning`(
-    backends: Int, expected: Severity
-  ) throws {
-    let text = spec(zones: "a: 2, b: 2, c: 1", backends: backends, survive: "") + "profile: prod\n"
-    let findings = try LawCase("guess", spec: text).check.findings
-    #expect(findings.filter { $0.category == .failureDomain }.map(\.severity).max() == expected)
-  }
-
-  @Test func `a stated pairing still fails`() throws {
+  /// Returns the spec with two backends, which the nodes' addresses place in zone a.
+  private func statedSpec(survive: String) -> String {
     let nodes = zip(1...5, ["a", "a", "b", "b", "c"]).map {
       "{name: m\($0), address: 10.7.\($0).1, domains: {zone: \($1)}}"
     }
-    let stated = spec(zones: "", backends: 2, survive: "1 zone")
+    return spec(zones: "", backends: 2, survive: survive)
       .replacing("zones: {}", with: "nodes: [\(nodes.joined(separator: ", "))]")
-    #expect(try status(of: stated) == .notMet)
+  }
+
+  @Test func `a stated pairing still fails`() throws {
+    #expect(try status(of: statedSpec(survive: "1 zone")) == .notMet)
+  }
+
+  @Test(arguments: [true, false])
+  func `a single point of failure says if it rests on a guess`(isGuessed: Bool) throws {
+    let text =
+      isGuessed ? spec(zones: "a: 2, b: 2, c: 1", backends: 2, survive: "") : statedSpec(survive: "")
+    let findings = try LawCase("guess", spec: text).check.findings
+    let finding = try #require(findings.first { $0.rule == "single-point-of-failure" })
+    #expect(finding.notes.contains { $0.contains("which machine is which") } == isGuessed)
   }
 }

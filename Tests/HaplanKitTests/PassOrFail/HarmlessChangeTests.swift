@@ -71,7 +71,7 @@ import Testing
 
   @Test(arguments: [
     ("a: 3, b: 3", "survive: [1 zone]"), ("a: 1, b: 1, c: 1", "survive: [2 zones]"),
-    ("a: 1, b: 1, c: 1", "duringMaintenance: 1 zone"),
+    ("a: 1, b: 1, c: 1", "duringMaintenance: {zone: 1}"),
   ])
   func `starting a stopped cluster passes, and stopping it fails`(
     zones: String, requirement: String
@@ -106,7 +106,7 @@ import Testing
 
   @Test func `names stay text in Markdown`() throws {
     let name = "shop<i>*x*"
-    let sound = SampleConfig.spec.replacing("name: shop", with: "name: \(name)")
+    let sound = "name: \(name)\ncontrolPlane: {count: 3}\netcd: stacked\n"
     let required = sound + "requirements: {survive: [1 node]}\n"
     let changes = [sound + "broken: [\n", sound.replacing("count: 3", with: "count: 4")]
     for changed in changes {

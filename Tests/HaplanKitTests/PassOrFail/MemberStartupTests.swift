@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import Reporting
 import Rules
 import TestSupport
 import Testing
