@@ -56,6 +56,7 @@ extension TextFault {
            args: [manager]
            env:
            - {name: address, value: 10.0.0.4}
+           - {name: vip_arp, value: "true"}
            - {name: cp_enable, value: "true"}
            - {name: vip_leaderelection, value: "true"}
            - name: vip_leaseduration

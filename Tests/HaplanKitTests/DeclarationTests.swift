@@ -164,6 +164,7 @@ import Testing
               env:
                 - {name: cp_enable, value: "true"}
                 - {name: address, value: 10.43.0.9}
+                - {name: vip_arp, value: "true"}
                 - {name: vip_leaderelection, value: "true"}
                 - {name: vip_leaseduration, value: "\(timings[0])"}
                 - {name: vip_renewdeadline, value: "\(timings[1])"}

@@ -8,6 +8,10 @@ extension BalancerDrafts {
     from endpoint: Located<String>?, to draft: Draft, isOnControlPlane: Bool,
     into fact: inout LoadBalancerFact
   ) {
+    if fact.kubeVIP?.fault != nil {
+      let fault = kubeVIPFault(of: fact, for: endpoint)
+      fact.kubeVIP?.fault = fault
+    }
     fact.mismatch = mismatch(of: draft, for: endpoint)
     // A proxy that is running has started, whatever its file says now.
     if fact.mismatch?.value == .refused, fact.isRunning[draft.format] == true {
@@ -29,6 +33,30 @@ extension BalancerDrafts {
     if !fact.vrrp.isEmpty, listensOnlyOnOtherPorts(draft) {
       fact.vrrp = fact.vrrp.map { $0.behindProxyOnAnotherPort() }
     }
+  }
+
+  /// Returns the fault of a kube-vip instance as it affects the cluster. One that handles only Services
+  /// is at fault if clients rely on its address.
+  private func kubeVIPFault(of fact: LoadBalancerFact, for endpoint: Located<String>?)
+    -> KubeVIPFact.Fault?
+  {
+    guard var fault = fact.kubeVIP?.fault else { return nil }
+    let handlesServices = fault.cause == .controlPlaneOff && !fault.isCertain
+    guard handlesServices else { return fact.isRunning[.kubeVIP] == true ? nil : fault }
+
+    guard let vip = fact.vip.map({ HostName.addressKey($0.value) }) else { return fault }
+    let host = endpoint.map { HostName.addressKey($0.value) }
+    let isAnotherAddress = host != vip && host.flatMap(IPAddress.parse) != nil
+    let hasAnotherHolder = all.contains { other in
+      let isWorkingKubeVIP =
+        other.fact.kubeVIP.map { $0.fault == nil } == true && other.host == nil
+      return (other.fact.kind != .kubeVIP || isWorkingKubeVIP)
+        && other.fact.vip.map { HostName.addressKey($0.value) } == vip
+    }
+    if isAnotherAddress || hasAnotherHolder { return nil }
+
+    fault.isCertain = host == vip
+    return fault
   }
 
   /// Returns the reason why clients cannot connect through a proxy. A missing PROXY header counts

@@ -26,6 +26,33 @@ public struct KubeVIPFact: Sendable {
     }
   }
 
+  /// A reason other than its lease timings why kube-vip never holds the control-plane VIP.
+  public struct Fault: Sendable {
+    public enum Cause: Hashable, Sendable {
+      /// `cp_enable` is not set. kube-vip then exits, unless it handles Services.
+      case controlPlaneOff
+      /// None of ARP, BGP, WireGuard and the routing table is on.
+      case noMode
+      /// `kube-vip manifest` has no flag that selects a mode.
+      case noModeFlag
+      /// The variables of several modes are true.
+      case severalModes([String])
+      /// `vip_address` has no `vip_subnet`.
+      case noSubnet
+    }
+
+    public let cause: Cause
+    public let span: Span
+    /// Whether the instance counts as down. Otherwise, it may work as its author intended.
+    public var isCertain: Bool
+
+    public init(_ cause: Cause, at span: Span, isCertain: Bool) {
+      self.cause = cause
+      self.span = span
+      self.isCertain = isCertain
+    }
+  }
+
   /// The text before the names of the timings in the user's config: kubespray has `kube_vip_leaseduration`.
   public var variablePrefix = ""
   /// `vip_leaseduration`.
@@ -54,6 +81,7 @@ public struct KubeVIPFact: Sendable {
   /// Whether this is a Pod that is applied through the API, so that it exists once in the cluster,
   /// however many nodes have its manifest.
   public var isSinglePod = false
+  public var fault: Fault?
   public let span: Span
 
   public init(span: Span) { self.span = span }

@@ -101,6 +101,9 @@ public struct VRRPScript: Sendable {
   public var check: HealthCheck?
   /// The host of the URL in the script's command.
   public var asked: Located<String>?
+  /// The ports that the script probes on its own machine, with the place of its command. It is `nil`
+  /// if there are none, or if one is unknown.
+  public var localPorts: Located<[Int]>?
   /// Whether the script's text is known, and tests nothing but the local API server's own port.
   public var probesOnlyAPIServer = false
   /// Whether the script's text is known, and never looks at the API server or its port.

@@ -19,6 +19,8 @@ public struct LoadBalancerFact: Sendable {
   public var installedVIPRelease: VIPRelease?
   /// The listen addresses as `host:port`. An empty host means all addresses.
   public var listenAddresses: [Located<String>] = []
+  /// All ports of the proxy, including those for statistics and other services; `nil` if any is unknown.
+  public var listenPorts: Set<Int>?
   public var domains: [FailureDomain] = []
   /// The backends; `nil` if the file does not list them.
   public var backends: Located<[BackendFact]>?

@@ -51,6 +51,8 @@ public struct LoadBalancer: Sendable {
   public private(set) var isReplica = false
   /// The listen addresses as `host:port`. An empty host means all addresses.
   public let listenAddresses: [Located<String>]
+  /// All ports of the proxy, including those for statistics and other services; `nil` if any is unknown.
+  public let listenPorts: Set<Int>?
   /// The specific addresses that a proxy binds, if its backends show that no API server has them.
   let boundAddresses: [String]
   public private(set) var domains: [FailureDomain]
@@ -120,6 +122,7 @@ public struct LoadBalancer: Sendable {
     holdsVIP = kind.isSelfHosted && (fact.vip != nil || movesVIP)
     installedVIPRelease = fact.installedVIPRelease
     listenAddresses = fact.listenAddresses
+    listenPorts = fact.listenPorts
     boundAddresses = fact.boundAddresses
     domains = fact.domains
     self.backends = backends

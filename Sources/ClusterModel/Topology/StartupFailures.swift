@@ -38,9 +38,10 @@ extension Cluster {
 }
 
 extension KubeVIPFact {
-  /// Whether kube-vip exits at startup because of invalid lease timings (client-go
+  /// Whether kube-vip never holds the VIP, because of a `fault` or of invalid lease timings (client-go
   /// `NewLeaderElector`).
   public var isRefused: Bool {
+    if fault?.isCertain == true { return true }
     guard electsLeader.value == true, let lease = lease.value,
       let renewDeadline = renewDeadline.value, let retryPeriod = retryPeriod.value
     else { return false }

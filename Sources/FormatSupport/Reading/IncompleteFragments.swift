@@ -20,7 +20,9 @@ extension ClusterFragment {
         absence: .isUnknown("the template may add more flags"), style: set.style,
         anchor: set.anchor, format: set.format, version: set.version)
     }
-    for index in part.balancers.indices { part.balancers[index].backends = nil }
+    for index in part.balancers.indices {
+      (part.balancers[index].backends, part.balancers[index].listenPorts) = (nil, nil)
+    }
     return part
   }
 

@@ -75,6 +75,14 @@ extension ClusterFragment {
     }
   }
 
+  /// Records the ports of a proxy, from the addresses of all its TCP listeners. One that does not end
+  /// in a port, such as a range or a variable, leaves them unknown.
+  package mutating func setListenPorts(from addresses: [String]) {
+    let ports = addresses.compactMap { $0.split(separator: ":").last.flatMap { Int($0) } }
+    guard !ports.isEmpty, ports.count == addresses.count else { return }
+    for index in balancers.indices { balancers[index].listenPorts = Set(ports) }
+  }
+
   /// Marks the load balancers as failing to start because of the error at `fault`.
   package mutating func markConfigurationRejected(at fault: Span?) {
     guard let fault else { return }

@@ -30,6 +30,8 @@ struct EnvoyReader {
     guard let first = balancers.first else { return nil }
     var part = ClusterFragment(format: .envoy, anchor: first.span, isWhole: false)
     part.balancers = balancers
+    let listeners = (resources["listeners"]?.children ?? []) + [root["admin"]].compactMap(\.self)
+    part.setListenPorts(from: listeners.compactMap { socket($0["address"])?.value })
     return [part]
   }
 

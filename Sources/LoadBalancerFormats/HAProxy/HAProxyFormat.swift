@@ -84,6 +84,8 @@ package enum HAProxyFormat: Format {
     let shared = HAProxySharing(layers, besides: pools).places.sorted()
     var part = reader.part(of: pools, shared)
     part.stated.etcdProxies = etcdProxies
+    // The other files of a `conf.d` directory may have more listeners.
+    if !layers.isFragment { part.setListenPorts(from: tcpListeners(of: config)) }
     part.includedFiles = [main?.id].compactMap(\.self)
     part.stated.marks += releaseRejections(of: config, input)
     let about = (pools.flatMap(\.sections) + config.sections.filter { $0.keyword == "defaults" })
@@ -96,6 +98,22 @@ package enum HAProxyFormat: Format {
     if result.template == nil { part.markConfigurationRejected(at: fault) }
     result.parts = [part]
     return result
+  }
+
+  /// Returns the addresses on `bind` and `stats socket` lines and in section headers, except Unix sockets.
+  private static func tcpListeners(of config: HAProxyConfig) -> [String] {
+    let lists = config.sections.flatMap { section -> [ConfigWord] in
+      let inLines = section.lines.compactMap { line in
+        line.keyword == "bind"
+          ? line.arguments.first
+          : line.begins("stats", "socket") ? line.arguments.dropFirst().first : nil
+      }
+      let inHeader = section.header.arguments.dropFirst().prefix(1)
+      return inLines + inHeader.filter { $0.text.hasSubstring(":") }
+    }
+    return lists.flatMap { $0.text.split(separator: ",") }.map(String.init).filter { address in
+      !["/", "unix@", "abns@"].contains(where: address.hasPrefix)
+    }
   }
 
   /// Returns the references and combinations of settings that HAProxy rejects or ignores.

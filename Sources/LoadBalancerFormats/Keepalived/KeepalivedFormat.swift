@@ -329,6 +329,7 @@ struct KeepalivedReader {
     let text = block.last("script").map { KeepalivedScript($0, besides: facts.input) }
     script.probesOnlyAPIServer = text?.probesOnlyAPIServer == true
     script.checksOnlyProxy = text?.checksOnlyProxy == true
+    script.localPorts = text?.localPorts
     if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
       let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
     {

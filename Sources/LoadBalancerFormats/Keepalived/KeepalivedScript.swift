@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
@@ -10,6 +11,10 @@ struct KeepalivedScript {
   ]
 
   private let words: [Substring]
+  /// The ports that the script probes on its own machine, if they are known.
+  let localPorts: Located<[Int]>?
+  /// Whether the directive has a single command with a port, such as `nc -z localhost 6443`.
+  private let isSingleProbe: Bool
 
   init(_ directive: BlockConfig.Directive, besides input: FormatInput) {
     let command = directive.arguments.flatMap { $0.text.split(separator: " ") }
@@ -21,6 +26,10 @@ struct KeepalivedScript {
           file.text(line).prefix { $0 != "#" }.split { $0.isWhitespace || "\"'`();|&".contains($0) }
         }
       } ?? command
+    localPorts = ProbedPorts.read(directive, besides: input)
+    isSingleProbe =
+      command.contains { $0.hasSubstring("\(StandardPort.apiServer)") }
+      && !command.joined().contains(where: ";&|".contains)
   }
 
   /// Whether it checks a process or a URL, and mentions neither the API server nor its port.
@@ -33,6 +42,8 @@ struct KeepalivedScript {
 
   /// Whether every probe is a request to the API server's port on the same machine.
   var probesOnlyAPIServer: Bool {
+    if isSingleProbe, localPorts?.value == [StandardPort.apiServer] { return true }
+
     let urls = words.filter { $0.hasSubstring("://") }.map { EndpointURL.parse(String($0)) }
     return !urls.isEmpty
       && urls.allSatisfy { $0?.isLoopback == true && $0?.port == StandardPort.apiServer }

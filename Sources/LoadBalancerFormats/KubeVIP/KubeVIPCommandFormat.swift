@@ -13,14 +13,15 @@ package enum KubeVIPCommandFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let commands = ShellScript(MappedText(input.file)).commands
-    let balancers = commands.compactMap(balancer).uniqued(by: \.vip?.value)
+    let balancers = commands.compactMap { balancer($0, in: input) }.uniqued(by: \.vip?.value)
     guard let first = balancers.first else { return ReadResult() }
     var part = ClusterFragment(format: .kubeVIP, anchor: first.span, isWhole: false)
     part.balancers = balancers
     return ReadResult(parts: [part])
   }
 
-  private static func balancer(_ command: ShellCommand) -> LoadBalancerFact? {
+  private static func balancer(_ command: ShellCommand, in input: FormatInput) -> LoadBalancerFact?
+  {
     let words = command.words.map { Located($0.text.string, $0.span) }
     func has(_ flag: String) -> Bool {
       words.contains { [flag, "\(flag)=true"].contains($0.value) }
@@ -34,7 +35,8 @@ package enum KubeVIPCommandFormat: Format {
     var fact = LoadBalancerFact(.kubeVIP, "kube-vip", at: place)
     fact.vip = vip
     var settings = KubeVIPFact(span: place)
-    settings.electsLeader = .defaulted(has("--leaderElection"))
+    // In ARP mode, kube-vip elects a leader even without the flag.
+    settings.electsLeader = .defaulted(has("--leaderElection") || has("--arp") && !has("--bgp"))
     let method = words.value(of: "--lbForwardingMethod")?.value.inLowercase ?? ""
     settings.forwardsToOtherNodes = .defaulted(
       has("--enableLoadBalancer") && KubeVIPFact.forwardingMethods.contains(method))
@@ -48,12 +50,34 @@ package enum KubeVIPCommandFormat: Format {
     }
     // Without --inCluster, the manifest mounts admin.conf and maps `kubernetes` to 127.0.0.1.
     settings.leaseServer = Located(has("--inCluster") ? .service : .ownNode, place)
+    if words[index + 1].value == "pod", !has("--inCluster") {
+      settings.kubeconfig =
+        words.value(of: "--k8sConfigPath") ?? Located("/etc/kubernetes/admin.conf", place)
+    }
+    // The command also reads the environment, and its release is unknown.
+    if !maySelectMode(command.words[index...], in: input) {
+      settings.fault = .init(.noModeFlag, at: place, isCertain: false)
+    }
     fact.kubeVIP = settings
     if words[index + 1].value == "daemonset" {
       fact.placement =
         has("--taint") ? .controlPlane(at: place) : NodeSelection(terms: [[]], span: place)
     }
     return fact
+  }
+
+  /// Returns whether the script has a mode's flag or variable anywhere, or an argument may expand to one.
+  private static func maySelectMode(_ words: ArraySlice<Word>, in input: FormatInput) -> Bool {
+    let script = input.file.text(input.file.span)
+    let isMentioned = KubeVIPStartup.modes.contains {
+      script.hasSubstring($0.flag) || script.hasSubstring($0.variable)
+    }
+    let hasUnknownFlag = zip(words, words.dropFirst()).contains { previous, word in
+      let isValue = ["--interface", "--address", "--vip"].contains(previous.text.string)
+      return !isValue && !word.text.string.hasPrefix("--")
+        && (!word.isKnown || Placeholder.isUnknown(word.text.string))
+    }
+    return isMentioned || hasUnknownFlag
   }
 }
 

@@ -14,10 +14,22 @@ package enum KubeVIPFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(
+    var result = ReadResult(
       input, detect: detect(input), isRunnable: true, splitsLists: true,
       documents: { KubeVIPReader.read($0, $1, installedAt: input.file.path) }
     )
+    // A setting that seems to be absent may be misspelled, or in the part that was not read.
+    if !result.problems.isEmpty || result.template != nil {
+      for index in result.parts.indices { result.parts[index].discardKubeVIPFaults() }
+    }
+    return result
+  }
+}
+
+extension ClusterFragment {
+  /// Discards the faults that rest on a setting being absent from a kube-vip manifest.
+  package mutating func discardKubeVIPFaults() {
+    for index in balancers.indices { balancers[index].kubeVIP?.fault = nil }
   }
 }
 
@@ -101,7 +113,7 @@ package struct KubeVIPReader {
   }
 
   /// Returns the value of `cp_enable`. A value that does not parse, such as a placeholder, is assumed
-  /// to be true. Without the variable, any address is assumed to be the control plane's.
+  /// to be true. Without the variable, any address is assumed to be meant for the control plane.
   private static func servesControlPlane(_ variables: [String: DataNode], hasAddress: Bool) -> Bool
   {
     guard let setting = variables["cp_enable"] else { return hasAddress }
@@ -153,6 +165,7 @@ package struct KubeVIPReader {
     let lease = KubeVIPLease(
       container: container, pod: workload.spec, environment: variables, version: version)
     settings.leaseServer = lease.server
+    settings.fault = KubeVIPStartup(container: container, version: version).fault
 
     // k3s and RKE2 apply server/manifests through the API, so a Pod there is not a static pod: the
     // cluster runs one copy, however many nodes have the file.

@@ -40,6 +40,7 @@ package enum NginxFormat: Format {
     var reader = NginxReader(input)
     var part = reader.part(of: pools)
     part.stated.etcdProxies = etcdProxies
+    part.setListenPorts(from: tcpListeners(in: source.directives))
     part.includedFiles = source.includedFiles
     result.problems += [source.limitProblem].compactMap(\.self)
     part.discardSettings(refusedAt: refused.compactMap(\.span))
@@ -49,6 +50,16 @@ package enum NginxFormat: Format {
     }
     result.parts = [part]
     return result
+  }
+
+  /// Returns the addresses of the `listen` directives at any depth, except Unix sockets.
+  private static func tcpListeners(in directives: [BlockConfig.Directive]) -> [String] {
+    directives.flatMap { directive -> [String] in
+      guard directive.name == "listen", let address = directive.argument?.text else {
+        return tcpListeners(in: directive.children ?? [])
+      }
+      return address.hasPrefix("unix:") ? [] : [address]
+    }
   }
 
   private static func frontsAPIServers(_ pool: NginxPool) -> Bool {

@@ -91,6 +91,7 @@ package enum Catalog {
     KubeVIPAdminConfAtInit.self,
     KubeVIPLeaseRatio.self,
     KubeVIPLeaseThroughVIP.self,
+    KubeVIPNotServing.self,
     KubeVIPOnWrongNodes.self,
     KubeadmKeyIgnored.self,
     KubeadmValueRefused.self,

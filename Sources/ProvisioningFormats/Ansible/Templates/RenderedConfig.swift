@@ -191,6 +191,10 @@ struct RenderedConfig {
     var fact = found
     (fact.endsTLS, fact.mismatch) = (kept(found.endsTLS), kept(found.mismatch))
     (fact.routeFault, fact.check) = (kept(found.routeFault), kept(check: found.check))
+    if unknownBlock != nil {
+      fact.listenPorts = nil
+      fact.kubeVIP?.fault = nil
+    }
     if let list = found.backends {
       // No rule depends on a server's name, which precedes its address.
       var backends = list.value.filter { backend in

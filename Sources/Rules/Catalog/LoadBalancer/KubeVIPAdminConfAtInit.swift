@@ -69,6 +69,8 @@ struct KubeVIPAdminConfAtInit: Rule {
         + "1.29, so creating the cluster \(mayBeFixed ? "may time" : "times") out", at: first.span)
     let workaround =
       "mount /etc/kubernetes/super-admin.conf on the first node until `kubeadm init` has finished"
+    let isDefaultOfGenerator = cluster.balancers.contains { $0.kubeVIP?.span == first.span }
+    if isDefaultOfGenerator { violation.label = "--k8sConfigPath defaults to admin.conf" }
     violation.help =
       fixedRelease.map { "use kubeadm \($0) or later, or \(workaround)" } ?? workaround
     if !runsInit { violation.grade = Self.impliedInitGrade }

@@ -14,7 +14,8 @@ struct LBHealthCheckRefused: Rule {
       as do HEAD and OPTIONS (HAProxy's default method). k3s, RKE2, Talos, k0s, kOps and RKE disable \
       anonymous auth and return 401. The load balancer then marks every backend down and routes to \
       none of them. kube-vip's BGP health check also verifies TLS, so it needs the cluster's CA and a \
-      host name that is in the API server's certificate.
+      host name that is in the API server's certificate. A keepalived script always fails if nothing \
+      listens on the port that it probes.
       """,
     remedy: "Probe with GET /readyz. If anonymous auth is disabled, use a TCP health check.",
     sources: [
@@ -109,6 +110,31 @@ struct LBHealthCheckRefused: Rule {
       }
       return violation
     } + insecurePortViolations(in: view) + routeCheckViolations(in: view.cluster)
+      + scriptPortViolations(in: view.cluster)
+  }
+
+  /// Finds the keepalived scripts that probe a port on which nothing in the input listens.
+  private func scriptPortViolations(in cluster: Cluster) -> [Violation] {
+    cluster.unservedPortProbes.grouped(by: \.ports.value).map { probes in
+      let (script, ports) = (probes[0].script, probes[0].ports)
+      var violation = Violation(
+        "keepalived probes \(Words.noun("port", for: ports.value.count)) "
+          + "\(Words.listed(ports.value.map(String.init))), on which nothing in the input listens",
+        at: ports.span)
+      let effect =
+        script.weight.value == 0
+        ? "this machine never holds the VIP"
+        : "the VIP does not move when the service behind it fails"
+      violation.notes = [
+        "unless another process listens there, the check always fails and \(effect)"
+      ]
+      violation.related = probes.dropFirst().map { .init("also here", at: $0.ports.span) }
+      violation.grade = Self.otherProcessGrade
+      violation.help =
+        "make \(script.name.value) probe "
+        + (probes[0].servedPort.map { "port \($0)" } ?? "the port that the proxy listens on")
+      return violation
+    }
   }
 
   /// Finds the kube-vip instances that never announce their BGP route.
