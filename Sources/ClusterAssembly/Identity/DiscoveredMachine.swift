@@ -39,6 +39,7 @@ struct DiscoveredMachine {
       for number in machine.documents { machine.mergeFacts(documents[number]) }
       return machine
     }
+    removeAnycastAddresses(from: &machines, of: documents)
     // If two machines with the same role share an address, it belongs to the one that has no other
     // address or is named by it. The other machine has a copied config.
     let sure = Dictionary(

@@ -14,6 +14,8 @@ public struct NodeFact: Sendable {
   /// The node's other names and addresses, such as `ip` besides `ansible_host`, InternalIP,
   /// ExternalIP or a host name.
   public var otherAddresses: [Located<String>] = []
+  /// The addresses on a dummy or loopback interface, which other nodes may have too.
+  public var virtualAddresses: [String] = []
   /// Whether the name is generated because the document gives only a count. Machines that are found
   /// replace such nodes.
   public var hasGeneratedName = false

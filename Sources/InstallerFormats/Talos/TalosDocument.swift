@@ -141,9 +141,12 @@ struct TalosDocument {
       part.machineHint =
         facts.fact(network?["hostname"], "machine.network.hostname") ?? part.machineHint
       let interfaces = facts.items(network?["interfaces"], "machine.network.interfaces") ?? []
-      for (index, item) in interfaces.enumerated() {
+      // The first address identifies a node without a hostname, so the physical interfaces go first.
+      let (all, isVirtual) = (interfaces.enumerated(), Self.isVirtual(interface:))
+      for (index, item) in all.filter({ !isVirtual($1) }) + all.filter({ isVirtual($1) }) {
         let name = "machine.network.interfaces[\(index)]"
-        readAddress(item["addresses"]?.item(0), "\(name).addresses", into: &part)
+        readAddress(
+          item["addresses"]?.item(0), "\(name).addresses", isVirtual: isVirtual(item), into: &part)
         addVIP(
           facts.fact(item["vip"]?["ip"], "\(name).vip.ip") ?? TalosSettings.vip(of: item), to: &part
         )
@@ -154,7 +157,10 @@ struct TalosDocument {
       guard let address = node?.located?.map({ String($0.prefix { $0 != "/" }) }),
         announcedLinks.contains(root["name"]?.text ?? ""),
         part.endpoint.map({ HostName.addressKey($0.value) }) == HostName.addressKey(address.value)
-      else { return readAddress(node, "addresses", into: &part) }
+      else {
+        let isVirtual = kind == "DummyLinkConfig" || root["name"]?.text == "lo"
+        return readAddress(node, "addresses", isVirtual: isVirtual, into: &part)
+      }
 
       // Any number of nodes can announce the endpoint's address, so it is not this node's own.
       addVIP(address, to: &part)
@@ -162,14 +168,25 @@ struct TalosDocument {
     }
   }
 
-  /// Records an address, which identifies the node if it has no hostname.
-  private func readAddress(_ node: DataNode?, _ name: String, into part: inout ClusterFragment) {
+  private static func isVirtual(interface: DataNode) -> Bool {
+    interface["dummy"]?.bool() == true || interface["interface"]?.text == "lo"
+  }
+
+  /// Records an address, which identifies the node if it has no hostname. The endpoint's address on a
+  /// virtual interface does not, because any node may have it.
+  private func readAddress(
+    _ node: DataNode?, _ name: String, isVirtual: Bool, into part: inout ClusterFragment
+  ) {
     guard let address = facts.fact(node, name)?.map({ String($0.prefix { $0 != "/" }) }) else {
       return
     }
-    guard part.machineHint != nil else { return part.machineHint = address }
+    let isEndpoint =
+      part.endpoint.map { HostName.addressKey($0.value) } == HostName.addressKey(address.value)
+    if part.machineHint == nil, !(isVirtual && isEndpoint) { return part.machineHint = address }
+
     if part.nodes.isEmpty { part.nodes = [NodeFact(name: "", span: part.anchor)] }
     part.nodes[0].otherAddresses.append(address)
+    if isVirtual { part.nodes[0].virtualAddresses.append(address.value) }
   }
 
   private func addVIP(_ address: Located<String>?, to part: inout ClusterFragment) {
