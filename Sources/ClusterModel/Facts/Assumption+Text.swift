@@ -95,6 +95,8 @@ extension Assumption {
     case .installedOnGroups(let groups, _):
       "the control plane is \(Words.noun("group", for: groups.count)) \(Words.listed(groups)), "
         + "where the playbooks install it"
+    case .oneInventory(let files):
+      "the hosts in \(Words.listed(files)) are one cluster, as ansible.cfg names their directory"
     case .noBalancer(let variable, let isBoolean):
       "there is no load balancer, because `\(variable)` is not \(isBoolean ? "enabled" : "set")"
     }

@@ -105,6 +105,8 @@ public enum Assumption: Hashable, Sendable {
   case taskRuns(program: String)
   /// The playbooks install the control plane on these groups, which may not be named like one.
   case installedOnGroups([String], areNamed: Bool)
+  /// The hosts in these files are one cluster, because ansible.cfg names their directory.
+  case oneInventory(files: [String])
   /// This Terraform variable switches the load balancer off.
   case noBalancer(variable: String, isBoolean: Bool = true)
 }

@@ -46,7 +46,7 @@ extension EvidenceGap {
       .etcdTopology,
       .evenSpread(_, ofNamedMachines: false),
       .sharedLeaseFlags, .secondsWithoutUnit, .keyIsRequirement, .existingBalancer, .layer2Network,
-      .dumpIsCurrent:
+      .dumpIsCurrent, .oneInventory:
       return nil
     case .allEtcdEndpoints where isSpec, .sharedAddress where cluster.listsBalancers: return nil
     // Every other pairing gives the same result.

@@ -249,6 +249,10 @@ struct FileReading: Sendable {
       status = .unsupported(isWellFormed: true)
       hasNextStep = true
       problems = [error]
+    case .unsupported where notes.contains(AnsibleInventoryFormat.mergedNote):
+      status = .unsupported(isWellFormed: true)
+      hasNextStep = true
+      problems = [AnsibleInventoryFormat.problem(ofMergedFile: file)]
     case .unsupported:
       let problem = Self.problemOfUnsupported(input)
       let hint = problem == nil ? DescriptionFormat.nearMiss(in: input) : nil

@@ -126,7 +126,7 @@ package enum AnsibleInventoryFormat: Format {
     guard var inventory = mergingSiblings(of: input, into: parsed.inventory, declared: declared)
     else {
       // Another file in the directory is the main one, and merges this file when it is read.
-      return skipped(note: "read together with its inventory")
+      return skipped(note: mergedNote)
     }
 
     // Read a group such as `kube_contol_plane` as intended, unless the user declared the names.
@@ -149,6 +149,7 @@ package enum AnsibleInventoryFormat: Format {
     // Parse problems take priority over misspelled group names.
     result.problems = parsed.problems.isEmpty ? misspellings : parsed.problems
     addClusters(of: inventory, groups: groups, files: variableFiles, input: input, to: &result)
+    noteMergedFiles(beside: input, in: &result)
     checkSyntaxAndTemplating(of: input, as: parsed.syntax, inventory: inventory, result: &result)
     return result
   }

@@ -38,9 +38,14 @@ enum InventoryDirectory {
 
   /// Returns whether no other file with control-plane hosts comes before the input in its directory.
   static func isFirstWithControlPlane(_ input: FormatInput) -> Bool {
-    !siblings(of: input).contains {
-      $0 < input.file.path && input.peek($0).flatMap(read)?.hasControlPlane == true
-    }
+    !othersWithControlPlane(beside: input).contains { $0 < input.file.path }
+  }
+
+  /// Returns the paths of the other files in the inventory directory that list control-plane hosts.
+  static func othersWithControlPlane(beside input: FormatInput) -> [String] {
+    let paths = siblings(of: input)
+    guard paths.count <= maxFiles else { return [] }
+    return paths.filter { input.peek($0).flatMap(read)?.hasControlPlane == true }
   }
 
   /// Returns a file beside the inventory that configures a plugin, which finds more hosts at run time.
