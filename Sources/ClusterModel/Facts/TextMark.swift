@@ -11,6 +11,9 @@ public struct TextMark: Sendable, Hashable {
     case madeUp(MadeUpValue)
     /// A line ending in a unit at which systemd cuts the component's command short.
     case commandBreak(Component, UnitFile.Break.Cause)
+    /// The end of a line at which the shell cuts a command short. `command` is the part that runs, and
+    /// `lostFlags` are the names of the flags on the lines below.
+    case scriptBreak(command: Span, lostFlags: [String])
     /// An argument that prevents the component from starting.
     case refusedArgument(Component, RefusedArgument)
     /// An unknown flag that prevents a distribution's command from starting.

@@ -97,7 +97,8 @@ package enum CloudInitFormat: Format {
     for item in started + kubeadmInitCommands(in: root) {
       for word in item.kind == .sequence ? Array(item.items) : [item] where word.kind == .scalar {
         // A list holds the words of a command, and the last word may be a shell script.
-        let mark = word.text.hasSubstring(" ") ? "\n" : " "
+        let isScript = word.text.hasSubstring(" ") && !word.text.hasPrefix("-")
+        let mark = isScript ? "\n" : " "
         commands.append(mark.utf8, from: word.span)
         commands.append(word.mappedText)
       }
@@ -149,7 +150,11 @@ package enum CloudInitFormat: Format {
     var reader = ScriptReader(input, on: name)
     reader.readScript(commands, isPage: false, besides: files(in: root, of: input))
     (result.problems, result.template) = (result.problems + reader.problems, reader.template)
+    // Ansible's `command` module treats a line break as a space.
+    let breaks = document.kind == .sequence || input.hasTemplateLines ? [] : reader.breaks
+    let unparsed = reader.documents.unparsedManifests
     result.parts = reader.allParts(isPage: false)
+    result.add(breaks: breaks, unparsedManifests: unparsed)
     for index in result.parts.indices {
       if !result.parts[index].isWhole, result.parts[index].machineHint == nil {
         result.parts[index].machineHint = name

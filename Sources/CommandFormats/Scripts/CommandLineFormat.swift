@@ -67,7 +67,12 @@ package enum CommandLineFormat: Format {
       let line = input.file.line(at: Int(place.start))
       return !input.file.bytes[line].contains(UInt8(ascii: "$"))
     }
+    let (breaks, unparsed) = (reader.breaks, reader.documents.unparsedManifests)
     var result = ReadResult(parts: reader.allParts(isPage: input.isPage))
+    // Prose and pasted output wrap long commands without a backslash.
+    if isProgram || ["sh", "bash"].contains(input.fileExtension) {
+      result.add(breaks: input.hasTemplateLines ? [] : breaks, unparsedManifests: unparsed)
+    }
     if result.isRecognized { result.problems = problems }
     // Documentation may show an invalid config on purpose, so do not report it as rejected.
     for part in result.parts.indices where input.isPage {

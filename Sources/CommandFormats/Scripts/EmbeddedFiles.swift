@@ -1,3 +1,4 @@
+internal import ClusterModel
 package import FormatSupport
 package import Syntax
 
@@ -10,6 +11,8 @@ package struct EmbeddedFiles {
   private let file: SourceFile
   private let formats: any FormatCatalog.Type
   private var remainingBytes = EmbeddedFiles.maxBytes
+  /// A missing fact for each manifest of a supported program that was read and does not parse.
+  private(set) var unparsedManifests: [MissingFact] = []
 
   package init(of file: SourceFile, formats: any FormatCatalog.Type) {
     self.file = file
@@ -85,6 +88,14 @@ package struct EmbeddedFiles {
       && (item.path != nil || !format.traits.contains(.embeddedOnlyAsFile))
     {
       result.merge(format.read(input))
+    }
+
+    let isWorkload = ["Pod", "DaemonSet"].contains { input.outline.has(kind: $0) }
+    if result.isRecognized, isWorkload, let stop = input.documents.stop {
+      unparsedManifests.append(
+        MissingFact(
+          unparsedManifest: item.path, isKubeVIP: input.contains("kube-vip"), at: stop,
+          in: self.file))
     }
     return result
   }

@@ -15,6 +15,8 @@ struct RemoteCommand {
   let input: [Heredoc]
   /// The command that writes this command's output to a file: itself, or one later in the pipeline.
   let writer: ShellCommand?
+  /// The lines directly below the command that start with a flag, and so were meant to continue it.
+  let strayLines: [ShellCommand]
 
   struct Host {
     let located: Located<String>
@@ -45,7 +47,9 @@ struct RemoteCommand {
       var item = RemoteCommand(
         command: command, source: index > 0 ? script.commands[index - 1] : nil, host: host,
         isNested: depth > 0, input: own.isEmpty ? input : own,
-        writer: writer(behind: index, of: script))
+        writer: writer(behind: index, of: script),
+        strayLines: command.isStrayLine
+          ? [] : Array(script.commands[(index + 1)...].prefix(while: \.isStrayLine)))
       guard depth < maxDepth, command.words.count > 1 || !command.heredocs.isEmpty else {
         all.append(item)
         continue

@@ -28,7 +28,7 @@ struct ScriptReader {
   private var hasUnassignedCommands = false
   private var isCounted = false
   private var installCommands: [InstallCommand] = []
-  private var documents: EmbeddedFiles
+  private(set) var documents: EmbeddedFiles
   private var previousScript: ShellScript?
   /// The files that other code blocks show or write.
   var otherFiles: [WrittenFile] = []
@@ -39,6 +39,8 @@ struct ScriptReader {
   /// The problems in the files that the script writes.
   private(set) var problems: [InputProblem] = []
   private(set) var template: InputProblem?
+  /// The line ends at which the shell cuts a command short.
+  private(set) var breaks: [TextMark] = []
   /// Whether the script may set etcd environment variables.
   private let mentionsVariables: Bool
 
@@ -143,6 +145,7 @@ struct ScriptReader {
     let script = isPage ? ShellScript(text, after: previousScript) : ShellScript(text)
     previousScript = script
     let commands = RemoteCommand.all(in: script)
+    breaks += commands.flatMap { $0.breaks(in: file) }
     let texts = written + WrittenFile.all(by: commands)
     let files = ScriptFiles(otherFiles + texts, in: file, beside: self.input)
     let input = self.input.with(companions: files)

@@ -145,6 +145,7 @@ package enum InputReporter {
       what =
         "\(cause == .doubledBackslash ? "`\\\\`" : "this line") ends the \(component.program) "
         + "command, so the arguments after it are not passed"
+    case .scriptBreak: what = "this line ends the command, so the arguments after it are not passed"
     case .configurationVersion, .kubeadmGate, .manifestCopy, .kubeletFlag, .kubeletGate,
       .serverSetting, .recoveredKey:
       return nil

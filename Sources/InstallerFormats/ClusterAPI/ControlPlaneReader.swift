@@ -215,17 +215,31 @@ extension ControlPlaneReader {
     let places = [spec, spec?["kubeadmConfigSpec"], spec?["k0sConfigSpec"]]
     for item in places.flatMap({ $0?["files"]?.children ?? [] }) {
       guard let path = item.located("path")?.value, let content = item["content"] else { continue }
-      lazy var documents = YAMLParser.parse(content.mappedText, in: facts.file).documents.map(
-        \.root)
+      lazy var parsed = YAMLParser.parse(content.mappedText, in: facts.file)
       if part.flagSets.contains(where: { $0.flags.contains { $0.text == path } }) {
-        for document in documents { ConfigurationVersions.mark(document, facts) }
+        for document in parsed.documents { ConfigurationVersions.mark(document.root, facts) }
       }
-      guard content.text.hasSubstring("kube-vip") else { continue }
+
+      let isKubeVIP = content.text.hasSubstring("kube-vip")
+      let isStaticPod = path.hasPrefix("/etc/kubernetes/manifests/") && item["encoding"] == nil
+      guard isKubeVIP || isStaticPod else { continue }
+
+      // A syntax error is not a problem, because the manifest may be a template that the node renders.
+      if isStaticPod || PathName.isYAML(path), let stop = parsed.stop {
+        part.missingFacts.append(
+          MissingFact(unparsedManifest: path, isKubeVIP: isKubeVIP, at: stop, in: facts.file))
+        continue
+      }
+
       let own = FactReader(facts.input, isRunnable: true)
-      let parts = documents.flatMap { KubeVIPReader.read($0, own, installedAt: path) ?? [] }
-      // Syntax errors are ignored, because the manifest may be a template that the node renders.
+      let parts = parsed.documents.flatMap {
+        KubeVIPReader.read($0.root, own, installedAt: path) ?? []
+      }
       facts.add(own.problems)
-      for found in parts { addVIP(found, to: &part) }
+      for var found in parts {
+        if !own.problems.isEmpty { found.discardKubeVIPFaults() }
+        addVIP(found, to: &part)
+      }
     }
   }
 

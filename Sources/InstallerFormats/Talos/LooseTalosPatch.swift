@@ -6,6 +6,10 @@ package import Syntax
 package struct LooseTalosPatch {
   let file: SourceFile
   let documents: [DataNode]
+  /// The reasons why the patch does not parse. A template has none, because rendering may fix them.
+  let syntaxErrors: [InputProblem]
+  /// Whether parsing stopped early, so that `documents` lack the rest of the patch.
+  private let isCut: Bool
 
   /// The keys that lead to a setting that haplan reads.
   private static let keys: Set = [
@@ -22,15 +26,28 @@ package struct LooseTalosPatch {
 
   init(_ file: SourceFile) {
     self.file = file
-    documents = YAMLParser.parse(file).documents.map(\.root)
+    let parsed = YAMLParser.parse(file)
+    documents = parsed.documents.map(\.root)
+    syntaxErrors = parsed.mayBeTemplate(file) ? [] : parsed.problems
+    isCut = parsed.isCut
   }
 
-  /// Whether the patch could change the answer. A template or an encrypted file is searched as text.
+  /// Whether the patch could change the answer. A template, an encrypted file and a patch that does not
+  /// parse are searched as text.
   var matters: Bool {
-    guard file.name.hasSuffix(".tpl") || documents.contains(where: { $0["sops"] != nil }) else {
-      return documents.contains(where: Self.matters)
-    }
+    let isOpaque =
+      file.name.hasSuffix(".tpl") || documents.contains { $0["sops"] != nil } || isCutPatch
+    guard isOpaque else { return documents.contains(where: Self.matters) }
     return mentions(Self.keys.map { "\($0):" } + Self.kinds)
+  }
+
+  /// Whether the file has the top-level keys of a patch, and parses only in part.
+  private var isCutPatch: Bool {
+    guard isCut else { return false }
+    let starts = ["machine:", "cluster:", "apiVersion: \(TalosDocument.version)"]
+    return file.lines.contains { line in
+      starts.contains { file.bytes[line].starts(with: $0.utf8) }
+    }
   }
 
   /// Returns whether the text has one of the words outside its comments.
@@ -81,7 +98,8 @@ package struct LooseTalosPatch {
 
   /// Returns whether the patch has a relevant value that the documents of a config lack.
   func changes(_ config: [DataNode]) -> Bool {
-    documents.contains { patch in
+    if isCutPatch { return matters }
+    return documents.contains { patch in
       Self.matters(patch) && !config.contains { Self.isApplied(patch, to: $0) }
     }
   }

@@ -38,8 +38,24 @@ struct TalosPatches {
     let own = FactReader(FormatInput(parsing: file), isRunnable: false)
     own.substitutions = facts.substitutions
     read(own.input.documents, own, isWritable: true, into: &part)
+    if !own.input.documents.problems.isEmpty { report(unparsed: LooseTalosPatch(file), to: &part) }
     facts.copyMarks(own)
     part.includedFiles.append(file.id)
+  }
+
+  /// Reports the syntax errors of a patch file. A template may be valid once talhelper has rendered it.
+  private func report(unparsed patch: LooseTalosPatch, to part: inout ClusterFragment) {
+    facts.add(patch.syntaxErrors)
+    if patch.syntaxErrors.isEmpty, patch.matters {
+      part.missingFacts.append(patch.missingFact(evaluation: rendering))
+    }
+  }
+
+  /// The command that checks the machine configs as talhelper generates them.
+  private var rendering: MissingFact.Evaluation {
+    let directory = ShellWord.quoted(PathName.directory(of: facts.file.path) ?? ".")
+    return .command(
+      "cd \(directory) && talhelper genconfig && haplan check --merge clusterconfig/*.yaml")
   }
 
   private mutating func read(
@@ -56,15 +72,11 @@ struct TalosPatches {
       }
       // Talos accepts JSON patches (RFC 6902) for single-document configs.
       if root.items.contains(where: Self.changesModeledSetting) {
-        let directory = ShellWord.quoted(PathName.directory(of: self.facts.file.path) ?? ".")
         var fact = MissingFact(
           about: "cluster", fact: "flags",
           message: "the effect of a JSON patch in \(facts.file.path), which is not applied",
           span: root.span)
-        if part.format == .talos {
-          fact.evaluation = .command(
-            "cd \(directory) && talhelper genconfig && haplan check --merge clusterconfig/*.yaml")
-        }
+        if part.format == .talos { fact.evaluation = rendering }
         part.missingFacts.append(fact)
       }
       read(operations: root)

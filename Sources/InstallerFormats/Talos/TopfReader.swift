@@ -43,8 +43,9 @@ struct TopfReader {
       part.nodesStatedAt = anchor
     }
 
-    part.missingFacts += patches(of: part, in: document.located("patchesDir")?.value ?? ".")
-      .filter(\.matters).map { $0.missingFact(evaluation: rendering) }
+    let patches = patches(of: part, in: document.located("patchesDir")?.value ?? ".")
+    facts.add(patches.flatMap(\.syntaxErrors))
+    part.missingFacts += patches.filter(\.matters).map { $0.missingFact(evaluation: rendering) }
     return part
   }
 

@@ -15,6 +15,9 @@ public struct ShellCommand: Sendable {
   /// Whether the command is in an `if`, `case`, loop or function, so it may run any number of
   /// times.
   public internal(set) var isInBranch = false
+  /// Whether only line breaks and comments separate it from the previous command. It is `false` inside
+  /// parentheses, which may hold the items of an array.
+  public internal(set) var followsLineBreak = false
 
   /// `NAME=value` before the command.
   public struct Assignment: Sendable {
@@ -38,6 +41,13 @@ public struct ShellCommand: Sendable {
 
   /// The arguments of the program after any wrappers.
   public var arguments: [Word] { Array(effectiveWords.dropFirst()) }
+
+  /// Returns the command with more arguments.
+  public func appending(_ arguments: [Word]) -> ShellCommand {
+    var command = self
+    command.words += arguments
+    return command
+  }
 
   /// The file that receives standard output through `>`, `>>` or the first operand of `tee`.
   public var outputFile: Word? {

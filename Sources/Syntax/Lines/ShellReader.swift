@@ -13,6 +13,8 @@ struct ShellReader {
   private var isFunctionNext = false
   /// Whether the command follows `&&` or `||`.
   private var isConditional = false
+  /// Whether a line break, rather than an operator, ended the last command.
+  private var isAfterLineBreak = false
   /// The enclosing loops, with `nil` for a loop whose values are unknown.
   private var loops: [Loop?] = []
   /// The variables whose values are only partly known.
@@ -53,11 +55,14 @@ struct ShellReader {
         count += words.count
         take(words, span)
       case .newline:
+        let endsCommand = !isEmpty
         finish()
+        if endsCommand { isAfterLineBreak = true }
         isConditional = false
         readHeredocs()
       case .separator(let mark):
         finish(isPiped: mark == "|" || mark == "|&")
+        isAfterLineBreak = false
         isConditional = mark == "&&" || mark == "||"
       case .redirection(let operation):
         count += 1
@@ -159,6 +164,7 @@ struct ShellReader {
     }
     guard !isEmpty else { return }
     current.isPiped = isPiped
+    current.followsLineBreak = isAfterLineBreak && parenthesisDepth == 0
     current.isInBranch = depth > 0 || openBraces.contains(true)
     recordAssignments(current)
     let first = current.words.first?.text.string

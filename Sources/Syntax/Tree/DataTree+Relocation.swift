@@ -5,7 +5,7 @@ extension YAMLParser {
     let parsed = parse(SourceFile(id: file.id, path: file.path, bytes: text.bytes))
     return ParsedDocuments(
       documents: parsed.documents.map { $0.relocated(by: text, to: file) },
-      problems: parsed.problems.map { $0.relocated(by: text) })
+      problems: parsed.problems.map { $0.relocated(by: text) }, isCut: parsed.isCut)
   }
 }
 

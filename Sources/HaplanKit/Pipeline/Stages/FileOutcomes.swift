@@ -111,7 +111,9 @@ struct FileOutcomes: Sendable {
 
   /// Returns the problems of the inputs.
   func problems(in files: [SourceFile]) -> [ProblemReport.Problem] {
-    inputs.filter(\.isRecognized).flatMap { reading in
+    // A companion file's problem is found twice if the file is also an input of its own.
+    var located: Set<InputProblem> = []
+    return inputs.filter(\.isRecognized).flatMap { reading in
       // Other problems inside a span that parses differently than intended are only its symptoms.
       let misread = reading.problems.compactMap(\.misread)
       let causes = reading.problems.filter { problem in
@@ -120,7 +122,7 @@ struct FileOutcomes: Sendable {
           $0.file == place.file && ($0.start..<$0.end).contains(place.start)
         }
       }
-      return causes.map { problem in
+      return causes.filter { $0.span == nil || located.insert($0).inserted }.map { problem in
         // The problem may be in a companion file.
         let file = problem.span.flatMap { files[$0.file] } ?? reading.file
         return ProblemReport.Problem(path: file.path, problem: problem)

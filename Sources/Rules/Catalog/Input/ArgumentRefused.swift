@@ -176,6 +176,9 @@ struct ArgumentRefused: Rule {
     if case .excluded(let other, _) = fault { return "remove `\(text)`, or disable `\(other)`" }
     guard fault == .noFlag else { return nil }
     if text.hasPrefix("\u{A0}") { return "replace the non-breaking space with a regular space" }
+    if [" ", " #"].contains(text) {
+      return "remove the spaces and any comment after the backslash"
+    }
     if [">", ">>", "<", "|", "&", "&&", "||", ";", "#"].contains(text) {
       return "remove the shell syntax; this command is not run by a shell"
     }

@@ -131,6 +131,7 @@ struct ServersJoinNobody: Rule {
     var violation = Violation(
       "\(server.machine) has no `server` setting, so on an empty disk it starts a separate cluster",
       at: server.place)
+    violation.subject = server.machine
     let port = cluster.managingTool == .rke2 ? Self.rke2JoinPort : StandardPort.apiServer
     let address = HostPort(host: other.address?.value ?? other.name, port: port)
     violation.help =
@@ -215,6 +216,7 @@ struct ServersJoinNobody: Rule {
       violation = Violation(
         "no server can join \(server.machine) because it starts without \(option)",
         at: server.place)
+      violation.subject = server.machine
       // Each server that got the option would start a cluster of its own.
       let isOneOfSeveral = cluster.stated.separate.count { $0.start == server.start } > 1
       violation.help =
