@@ -28,6 +28,7 @@ public struct KubeVIPFact: Sendable {
 
   /// A reason other than its lease timings why kube-vip never holds the control-plane VIP.
   public struct Fault: Sendable {
+    /// The setting that is missing or wrong.
     public enum Cause: Hashable, Sendable {
       /// `cp_enable` is not set. kube-vip then exits, unless it handles Services.
       case controlPlaneOff
