@@ -46,7 +46,7 @@ extension EvidenceGap {
       .etcdTopology,
       .evenSpread(_, ofNamedMachines: false),
       .sharedLeaseFlags, .secondsWithoutUnit, .keyIsRequirement, .existingBalancer, .layer2Network,
-      .dumpIsCurrent:
+      .dumpIsCurrent, .oneInventory:
       return nil
     case .allEtcdEndpoints where isSpec, .noLocalEtcdMember where isSpec,
       .noLocalAPIServer where isSpec, .sharedAddress where cluster.listsBalancers:
