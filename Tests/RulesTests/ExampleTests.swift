@@ -18,10 +18,14 @@ struct ExampleTests {
     var testDescription: String { "\(about.name) \(number + 1)" }
   }
 
-  /// Every example, or in a sample the first bad example of each rule.
+  /// The categories whose examples are never sampled.
+  private static let core: [Rules.Category] = [.quorum, .leaderElection, .etcdEndpoints]
+
+  /// Every example, or in a sample the first bad example of each rule outside the core.
   static let cases = Catalog.rules.flatMap { rule -> [Case] in
     let all = rule.about.examples.indices.map { Case(about: rule.about, number: $0) }
-    return Sample.isPartial ? Array(all.filter { $0.example.verdict == .bad }.prefix(1)) : all
+    let isSampled = Sample.isPartial && !core.contains(rule.about.category)
+    return isSampled ? Array(all.filter { $0.example.verdict == .bad }.prefix(1)) : all
   }
 
   @Test(arguments: cases)

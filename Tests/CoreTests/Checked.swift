@@ -1,0 +1,74 @@
+import ClusterModel
+import CommandTestSupport
+import FaultTolerance
+import Foundation
+import HaplanKit
+import Reporting
+import Rules
+import Syntax
+import Testing
+
+/// The result of checking a few files in this process.
+struct Checked {
+  let files: [String: String]
+  let cluster: Cluster
+  let assessment: Assessment
+  private let report: CheckReport
+  private let profile: Profile
+
+  init(files: [String: String], profile: Profile = .standard) throws {
+    let directory = try TemporaryDirectory(files: files)
+    var options = Options()
+    options.paths = files.keys.sorted().map { directory.file($0).path }
+    options.merges = files.count > 1
+    options.profile = profile
+    options.jobs = 1
+
+    let reading = withExtendedLifetime(directory) { Reading.read(options) }
+    try #require(reading.problems.map(\.problem.message) == [], "\(files)")
+
+    self.files = files
+    self.profile = profile
+    cluster = try #require(reading.clusters.first, "\(files)")
+    assessment = Assessment(cluster)
+    report = Checking.report(of: reading, options: options)
+  }
+
+  /// Checks a spec that consists of these lines.
+  init(_ lines: String..., profile: Profile = .standard) throws {
+    let spec = (["name: shop"] + lines).joined(separator: "\n") + "\n"
+    try self.init(files: ["shop.yaml": spec], profile: profile)
+  }
+
+  func findings(in categories: Rules.Category...) -> [Finding] {
+    report.findings.filter { categories.contains($0.category) }
+  }
+
+  /// Returns the result after a finding's first fix, and how safe that is; `nil` if it has no fix.
+  func applyingFix(of finding: Finding) throws -> (safety: Fix.Safety, result: Checked)? {
+    guard let fix = finding.fixes.first else { return nil }
+
+    var texts = files
+    for edit in fix.edits.reversed() {
+      let path = try #require(report.files.file(edit.span.file)).path
+      let name = try #require(texts.keys.first { path.hasSuffix("/\($0)") })
+      var bytes = Array(texts[name, default: ""].utf8)
+      bytes.replaceSubrange(edit.span.range, with: edit.replacement.utf8)
+      texts[name] = String(decoding: bytes, as: UTF8.self)
+    }
+    return (fix.safety, try Checked(files: texts, profile: profile))
+  }
+}
+
+extension [Finding] {
+  /// The findings as in `error[etcd-two-members] warning[etcd-learner-counted]`, in alphabetical order.
+  var summary: String {
+    map { "\($0.severity.rawValue)[\($0.rule)]" }.sorted().joined(separator: " ")
+  }
+
+  /// The messages, labels, notes and help of the findings.
+  var text: String {
+    flatMap { [$0.message, $0.label, $0.help].compactMap(\.self) + $0.notes }.joined(
+      separator: "\n")
+  }
+}

@@ -1,0 +1,179 @@
+import ClusterModel
+import FaultTolerance
+import Rules
+import Testing
+
+/// An API server works while one voting member in its `--etcd-servers` is up. A list is therefore an error
+/// if etcd survives the loss of all its members.
+@Suite struct EtcdServersTests {
+  /// Returns the flags for a list such as `1 2:2380 http:3`, in which N stands for https://10.7.1.N:2379.
+  private static func flags(_ list: String) -> String {
+    let urls = list.split(separator: " ").map { item in
+      let scheme = item.hasPrefix("http:") ? "http" : "https"
+      let parts = item.trimmingPrefix("http:").split(separator: ":")
+      let host = Int(parts[0]) == nil ? String(parts[0]) : "10.7.1.\(parts[0])"
+      return "\(scheme)://\(host):\(parts.count > 1 ? parts[1] : "2379")"
+    }
+    return "apiServer: {flags: {etcd-servers: '\(urls.joined(separator: ","))'}}"
+  }
+
+  private func check(_ lists: [String], etcd: String, profile: Profile = .standard) throws
+    -> Checked
+  {
+    let nodes = zip(1..., lists).map { "{name: m\($0), \(Self.flags($1))}" }
+    let own = lists.count == 1 ? "count: 3, \(Self.flags(lists[0]))" : nil
+    return try Checked(
+      "controlPlane: {\(own ?? "nodes: [\(nodes.joined(separator: ", "))]")}", etcd,
+      profile: profile)
+  }
+
+  /// Returns the safety of the first finding's fix and the first node's new list, such as `safe: 1 2 3`.
+  private func listAfterFix(of checked: Checked) throws -> String {
+    guard let finding = checked.findings(in: .etcdEndpoints).first,
+      let (safety, result) = try checked.applyingFix(of: finding)
+    else { return "none" }
+
+    let server = try #require(result.cluster.apiServers.first ?? result.cluster.commonAPIServer)
+    let list = try #require(server.invocation.flag("etcd-servers")?.flag.text)
+    return
+      "\(safety): \(list.replacing(/https:\/\/|10\.7\.1\.|:2379/, with: "").replacing(",", with: " "))"
+  }
+
+  private static let incomplete = "[etcd-servers-incomplete]"
+  private static let unknown = "[etcd-servers-unknown-endpoint]"
+
+  private static let shared: [(members: Members, list: String, findings: String, fix: String)] = [
+    ("vvv", "1 2 3", "", "none"),
+    ("vvv", "3 1 2", "", "none"),
+    ("vvv", "1 3", "warning\(incomplete)", "safe: 1 2 3"),
+    ("vvv", "2", "error\(incomplete)", "safe: 1 2 3"),
+    ("vvvvv", "1 2 3", "warning\(incomplete)", "safe: 1 2 3 4 5"),
+    ("vvvvv", "1 2", "error\(incomplete)", "safe: 1 2 3 4 5"),
+
+    // A learner serves no writes, and a member that never started serves nothing.
+    ("vvvl", "1 2 3", "", "none"),
+    ("vvvl", "1 2", "warning\(incomplete)", "safe: 1 2 3"),
+    ("vvvvu", "1 2 3 4", "", "none"),
+
+    // An unknown endpoint is a typo if it takes the place of a member. A spare one may be intended.
+    ("vvv", "1 9 3", "warning\(incomplete)", "safe: 1 2 3"),
+    ("vvv", "1 2 8 9", "warning\(incomplete)", "safe: 1 2 8 9 3"),
+    ("vvv", "1 2 3 9", "warning\(unknown)", "unsafe: 1 2 3"),
+    ("vvv", "9", "error\(unknown)", "safe: 1 2 3"),
+    ("vvv", "6 7 8 9", "error\(unknown)", "safe: 1 2 3"),
+
+    // The port and the scheme must be those of the member's client URL.
+    ("vvv", "1 2 3:2380", "error[etcd-servers-peer-port]", "safe: 1 2 3"),
+    ("vvv", "1 2 http:3", "error[etcd-servers-scheme-mismatch]", "safe: 1 2 3"),
+    ("vvv", "localhost", "error[etcd-servers-localhost-no-member]", "none"),
+    ("vvv", "", "error[etcd-servers-missing]", "none"),
+  ]
+
+  @Test(arguments: shared)
+  func `a shared list needs every voting member`(
+    members: Members, list: String, findings: String, fix: String
+  ) throws {
+    let checked = try check([list], etcd: members.spec())
+    #expect(checked.findings(in: .etcdEndpoints).summary == findings)
+    #expect(try listAfterFix(of: checked) == fix)
+  }
+
+  @Test(arguments: [
+    ("1 2 3", 1), ("1 2", 1), ("1", 0), ("1 9", 0), ("1 2:2380", 0), ("9", nil), ("localhost", nil),
+    ("", nil),
+  ])
+  func `the API survives the loss of a member only if another is listed`(
+    list: String, tolerance: Int?
+  )
+    throws
+  {
+    let assessment = try check([list], etcd: ("vvv" as Members).spec()).assessment
+    #expect(
+      assessment.tolerance(of: .apiWrite, against: .etcdMember)?.tolerance.proven == tolerance)
+    #expect(assessment.status(of: .apiWrite) == (tolerance == nil ? .down : .works))
+  }
+
+  private static let own: [(lists: [String], findings: String, text: String)] = [
+    (["1 2 3", "3 2 1"], "", ""),
+    (
+      ["1 2", "1 2 3"], "warning\(incomplete)",
+      "2 of 3 etcd members are listed, so the API server cannot"
+    ),
+    (
+      ["1", "1 2 3"], "error\(incomplete)",
+      "is listed, so losing that member takes this API server down"
+    ),
+    (["1", "2"], "error\(incomplete) error\(incomplete)", "takes this API server down"),
+    (["1", "1"], "error\(incomplete) error\(incomplete)", "takes every API server down"),
+    (["1 9", "1 2 3"], "error\(incomplete)", "(10.7.1.9 matches no member)"),
+    (["2", "1 2 3"], "error\(incomplete)", "missing e1, e3"),
+  ]
+
+  @Test(arguments: own)
+  func `each API server's own list needs every voting member`(
+    lists: [String], findings: String, text: String
+  ) throws {
+    let found = try check(lists, etcd: ("vvv" as Members).spec()).findings(in: .etcdEndpoints)
+    #expect(found.summary == findings)
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  @Test(arguments: [("1 2 3", "safe: 1 2 3"), ("1 2 3 7", "safe: 1 2 8 9 3")])
+  func `another API server's exact list shows that spare endpoints are typos`(
+    other: String, fix: String
+  ) throws {
+    let checked = try check(["1 2 8 9", other], etcd: ("vvv" as Members).spec())
+    #expect(try listAfterFix(of: checked) == fix)
+  }
+
+  @Test(arguments: [
+    ("1 2 3", ""), ("1 2", "m2 has 1 fewer"), ("1 2 3 4", "m2 has 1 more"),
+    ("1 2 4", "m2 has 1 missing and 1 extra"),
+  ])
+  func `without a list of members, the API servers must agree`(other: String, text: String) throws {
+    let found = try check(["1 2 3", other], etcd: "etcd: external").findings(in: .etcdEndpoints)
+    #expect(found.summary == (text.isEmpty ? "" : "warning[etcd-servers-differ]"))
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  /// kubeadm lists only the local member, which fails together with its API server.
+  @Test(arguments: [(Profile.standard, ""), (.prod, "note\(incomplete)")])
+  func `a stacked API server may list only its local member`(profile: Profile, findings: String)
+    throws
+  {
+    let checked = try check(["localhost"], etcd: "etcd: stacked", profile: profile)
+    #expect(checked.findings(in: .etcdEndpoints).summary == findings)
+    #expect(checked.assessment.tolerance(against: .machine) == .exact(1))
+  }
+
+  private static let addressed = "[{address: 10.7.1.1}, {address: 10.7.1.2}, {address: 10.7.1.3}]"
+
+  /// A fix is safe only if the input gives the new URL's host, and leaves no doubt about its port.
+  @Test(arguments: [
+    ("members: \(addressed)", "1 2", "safe: 1 2 3"),
+    ("members: \(addressed)", "1:12379 2:12379", "unsafe: 1:12379 2:12379 3:12379"),
+    ("members: [{name: a}, {name: b}, {name: c}]", "a.test b.test", "unsafe: a.test b.test c.test"),
+    ("count: 3", "etcd-1 etcd-2", "unsafe: etcd-1 etcd-2 etcd-3"),
+    ("count: 3", "1 2", "unsafe: 1 2 192.0.2.11"),
+  ])
+  func `a guessed or made-up URL is never a safe fix`(members: String, list: String, fix: String)
+    throws
+  {
+    let checked = try check([list], etcd: "etcd: {topology: external, \(members)}")
+    #expect(try listAfterFix(of: checked) == fix)
+  }
+
+  @Test func `a list that kubeadm writes gets only a suggestion`() throws {
+    let config = """
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      etcd:
+        external: {endpoints: ['http://10.7.1.1:2379', 'http://10.7.1.2:2379', 'http://10.7.1.3:2379']}
+      apiServer:
+        extraArgs: [{name: etcd-servers, value: 'http://10.7.1.1:2379,http://10.7.1.2:2379'}]
+
+      """
+    let found = try Checked(files: ["kubeadm.yaml": config]).findings(in: .etcdEndpoints)
+    #expect(found.flatMap(\.fixes).map(\.safety) == [.suggestion])
+  }
+}

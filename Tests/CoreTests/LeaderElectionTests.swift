@@ -1,0 +1,144 @@
+import ClusterModel
+import FaultTolerance
+import Rules
+import Testing
+
+/// client-go's `NewLeaderElector` requires lease > renew deadline > 1.2 × retry period > 0. A Lease stores
+/// whole seconds, and a leader can stay active for the renew deadline plus one retry period.
+@Suite struct LeaderElectionTests {
+  private static let leaseTooShort = "error[leader-elect-lease-not-greater-than-renew]"
+  private static let renewTooShort = "error[leader-elect-renew-not-greater-than-jittered-retry]"
+  private static let nonpositive = "error[leader-elect-nonpositive]"
+  private static let overlap = "warning[leader-elect-overlap-possible]"
+  private static let noMargin = "note[leader-elect-overlap-possible]"
+  private static let fraction = "warning[leader-elect-fractional-lease]"
+  private static let fewAttempts = "warning[leader-elect-too-few-renew-attempts]"
+
+  private static let timings: [(flags: String, findings: String, text: String)] = [
+    ("15s 10s 2s", "", ""),
+    ("137s 107s 26s", "", ""),
+
+    // The lease must exceed the renew deadline, and should leave room for one retry.
+    ("9s 10s 2s", leaseTooShort, "9s is not greater than renew deadline 10s, so it will not start"),
+    ("10s - -", leaseTooShort, "renew deadline 10s (default)"),
+    ("- 15s -", leaseTooShort, "lease 15s (default)"),
+    ("11s 10s 2s", overlap, "the old leader can stay active for 1s"),
+    ("12s 10s 2s", noMargin, "leave no margin"),
+    ("13s 10s 2s", "", ""),
+
+    // A fraction of a second is dropped from the lease before that comparison.
+    ("11900ms 10s 1500ms", "\(fraction) \(overlap)", "stay active for 500ms"),
+    ("12900ms 10s 2s", "\(noMargin) \(fraction)", "truncated to 12s"),
+    ("13500ms 10s 2s", fraction, "truncated to 13s"),
+    ("999ms 600ms 100ms", "error[leader-elect-fractional-lease]", "which the API server rejects"),
+    ("1s 600ms 100ms", "", ""),
+    ("1001ms 600ms 100ms", fraction, "truncated to 1s"),
+
+    // The renew deadline must exceed the retry period with its jitter, and should allow three attempts.
+    ("30s 11s 10s", renewTooShort, "requires a renew deadline above 12s"),
+    ("30s 12s 10s", renewTooShort, "1.2 times retry period 10s"),
+    ("30s 12001ms 10s", fewAttempts, "allows only 1 retry period"),
+    ("30s 8999ms 3s", fewAttempts, "allows only 2 retry periods"),
+    ("30s 9s 3s", "", ""),
+
+    // Every duration must be positive.
+    ("0s 10s 2s", nonpositive, "lease 0s is not positive"),
+    ("15s 0s 2s", nonpositive, "renew deadline 0s is not positive"),
+    ("15s 10s 0s", nonpositive, "retry period 0s is not positive"),
+    ("15s -1s -1s", nonpositive, "are not positive"),
+    ("15s 10s 1ns", "", ""),
+  ]
+
+  @Test(arguments: timings)
+  func `timings are an error exactly if client-go or the API server rejects them`(
+    flags: String, findings: String, text: String
+  ) throws {
+    let checked = try Checked(Scheduler.shared(flags), "etcd: stacked")
+    let found = checked.findings(in: .leaderElection)
+    #expect(found.summary == findings)
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    #expect(
+      checked.assessment.status(of: .scheduling) == (findings.hasPrefix("error") ? .down : .works))
+  }
+
+  @Test(arguments: [
+    ("12s 10s 2s", overlap), ("30s 9s 3s", "note[leader-elect-too-few-renew-attempts]"),
+    ("15s 9999ms 2s", "note[leader-elect-too-few-renew-attempts]"), ("15s 10s 2s", ""),
+  ])
+  func `production also wants a margin and five attempts`(flags: String, findings: String) throws {
+    let checked = try Checked(Scheduler.shared(flags), "etcd: stacked", profile: .prod)
+    #expect(checked.findings(in: .leaderElection).summary == findings)
+  }
+
+  private static let replicas: [(flags: [String], findings: String, text: String)] = [
+    // Without an election, every replica is active. Its timings are then unused.
+    (["off"], "", ""),
+    (["off", "-"], "error[leader-elect-disabled]", "the replica on m1 is active alongside"),
+    (["5s off", "-", "-"], "error[leader-elect-disabled]", "the replica on m1"),
+
+    // The replicas must use one lock, and should use one lease.
+    (["resource-name=other", "-", "-"], "error[leader-elect-identity-split]", "other on m1"),
+    (["-", "resource-namespace=other"], "error[leader-elect-identity-split]", "other on m2"),
+    (["resource-name=other", "resource-name=other"], "", ""),
+    (["resource-name=kube-scheduler", "-", "-"], "", ""),
+    (["-", "30s", "-"], "warning[leader-elect-durations-differ]", "30s on m2 but 15s on m1"),
+    (["15000ms", "-", "15s"], "", ""),
+    (["5s", "-", "-"], leaseTooShort, "kube-scheduler on m1"),
+  ]
+
+  @Test(arguments: replicas)
+  func `the replicas must take part in one election`(
+    flags: [String], findings: String, text: String
+  )
+    throws
+  {
+    let found = try Checked(Scheduler.each(flags), "etcd: stacked").findings(in: .leaderElection)
+    #expect(found.summary == findings)
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  @Test(arguments: [
+    (1, 1, "", ""), (1, 3, "note[leader-elect-disabled]", "no second replica"),
+    (2, 3, "error[leader-elect-disabled]", "both replicas"),
+    (3, 3, "error[leader-elect-disabled]", "all 3 replicas"),
+  ])
+  func `only a single replica may go without an election`(
+    nodes: Int, members: Int, findings: String, text: String
+  ) throws {
+    let checked = try Checked(
+      "controlPlane: {count: \(nodes), \(Scheduler.flags("off"))}",
+      "etcd: {topology: external, count: \(members)}")
+    let found = checked.findings(in: .leaderElection)
+    #expect(found.summary == findings)
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  /// Kubernetes 1.24 removed the first two lock types, and 1.27 the two that lead from them to `leases`.
+  private static let locks: [(lock: String, version: String, severity: Severity?, fix: String?)] = [
+    ("leases", "1.33", nil, nil),
+    ("lease", "1.19", .error, "safe: leases"),
+    ("endpoints", "1.19", nil, nil),
+    ("endpoints", "1.20", .warning, "unsafe: endpointsleases"),
+    ("configmaps", "1.23", .warning, "unsafe: configmapsleases"),
+    ("configmaps", "1.24", .error, "safe: leases"),
+    ("endpointsleases", "1.26", .warning, "unsafe: leases"),
+    ("endpointsleases", "1.27", .error, "safe: leases"),
+  ]
+
+  @Test(arguments: locks)
+  func `a removed lock type stops the component`(
+    lock: String, version: String, severity: Severity?, fix: String?
+  ) throws {
+    let checked = try Checked(
+      "kubernetesVersion: '\(version)'", Scheduler.shared("resource-lock=\(lock)"), "etcd: stacked")
+    let found = checked.findings(in: .leaderElection)
+    #expect(found.first?.severity == severity)
+    #expect(checked.assessment.status(of: .scheduling) == (severity == .error ? .down : .works))
+
+    let fixed = try found.first.flatMap(checked.applyingFix).map { safety, result in
+      let flag = result.cluster.schedulers[0].invocation.flag("leader-elect-resource-lock")
+      return "\(safety): \(flag?.flag.text ?? "")"
+    }
+    #expect(fixed == fix)
+  }
+}

@@ -1,0 +1,159 @@
+import ClusterModel
+import FaultTolerance
+import Rules
+import Testing
+
+/// etcd commits a write once a majority of its voting members have it. A learner does not vote, and a
+/// member that never started counts toward the majority without helping to reach it.
+@Suite struct QuorumTests {
+  private static let nodes = "controlPlane: {count: 3}"
+
+  /// The first nine rows are the table in etcd's FAQ.
+  private static let figures: [(members: Members, quorum: Int, tolerance: Int)] = [
+    ("v", 1, 0), ("vv", 2, 0), ("vvv", 2, 1), ("vvvv", 3, 1), ("vvvvv", 3, 2), ("vvvvvv", 4, 2),
+    ("vvvvvvv", 4, 3), ("vvvvvvvv", 5, 3), ("vvvvvvvvv", 5, 4),
+    ("vl", 1, 0), ("vvl", 2, 0), ("vvvl", 2, 1), ("vvvvl", 3, 1),
+    ("vvu", 2, 0), ("vvvu", 3, 0), ("vvvvu", 3, 1), ("vvvuu", 3, 0),
+  ]
+
+  @Test(arguments: figures)
+  func `quorum is a majority of the voting members`(members: Members, quorum: Int, tolerance: Int)
+    throws
+  {
+    let checked = try Checked(Self.nodes, members.spec())
+    #expect(checked.cluster.etcd.quorum == quorum)
+    #expect(checked.cluster.etcd.tolerance == tolerance)
+
+    let row = checked.assessment.tolerance(of: .etcdQuorum, against: .etcdMember)
+    #expect(row?.tolerance == .exact(tolerance))
+    #expect(row?.figures?.weakestCut?.count == tolerance + 1)
+  }
+
+  @Test(arguments: ["vu", "vuu", "vvuu"] as [Members])
+  func `without a majority, etcd is down and tolerates nothing`(members: Members) throws {
+    let checked = try Checked(Self.nodes, members.spec())
+    #expect(checked.assessment.status(of: .etcdQuorum) == .down)
+    #expect(checked.cluster.etcd.tolerance == 0)
+  }
+
+  private static let counts: [(members: Members, findings: String, text: String)] = [
+    (
+      "v", "error[etcd-single-member]", "the only member is a single point of failure for the 3 API"
+    ),
+    ("vv", "error[etcd-two-members]", "quorum is 2 of 2"),
+    ("vvv", "", ""),
+    ("vvvv", "warning[etcd-even-member-count]", "4 members tolerate only 1 failure, the same as 3"),
+    ("vvvvv", "", ""),
+    ("vvvvvv", "warning[etcd-even-member-count]", "quorum is 4 of 6; 7 members would tolerate 3"),
+    ("vvvvvvv", "note[etcd-too-many-members]", "7 members tolerate 3 failures"),
+    ("vvvvvvvv", "warning[etcd-even-member-count] warning[etcd-too-many-members]", "5 of 8"),
+    ("vvvvvvvvv", "warning[etcd-too-many-members]", "exceed the recommended maximum of 7"),
+
+    // A learner is reported if its promotion would add tolerance, or if only one member votes.
+    ("vl", "error[etcd-single-member] warning[etcd-learner-counted]", "e2 is still a learner"),
+    ("vvl", "error[etcd-learner-counted]", "only 2 of 3 members vote"),
+    ("vvvl", "", ""),
+    ("vvvvl", "warning[etcd-learner-counted]", "tolerates 1 failure instead of 2"),
+    ("vvvvvl", "", ""),
+
+    // etcd allows one learner by default.
+    ("vvvll", "warning[etcd-learner-counted] warning[etcd-learner-counted]", "the limit of 1"),
+  ]
+
+  @Test(arguments: counts)
+  func `only voting members count as too few, even or too many`(
+    members: Members, findings: String, text: String
+  ) throws {
+    let found = try Checked(Self.nodes, members.spec()).findings(in: .quorum)
+    #expect(found.summary == findings)
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  @Test(arguments: [
+    (1, Profile.lab, "note"), (1, .standard, "warning"), (1, .prod, "error"),
+    (2, .standard, "error"),
+  ])
+  func `a single member is an error if several API servers share it`(
+    servers: Int, profile: Profile, severity: String
+  ) throws {
+    let checked = try Checked(
+      "controlPlane: {count: \(servers)}", ("v" as Members).spec(), profile: profile)
+    let found = checked.findings(in: .quorum)
+    #expect(found.summary == "\(severity)[etcd-single-member]")
+    #expect(found.text.contains("also has only 1 API server") == (servers == 1))
+    #expect(found.text.contains("for the \(servers) API servers") == (servers == 2))
+  }
+
+  @Test(arguments: [(0, "error[control-plane-empty]"), (1, "")])
+  func `a control plane needs a node`(count: Int, findings: String) throws {
+    let checked = try Checked("controlPlane: {count: \(count)}", ("vvv" as Members).spec())
+    #expect(checked.findings(in: .quorum).summary == findings)
+  }
+
+  private static let stale: [(members: Members, findings: String, text: String)] = [
+    ("vvv", "", ""),
+    ("vvu", "error[etcd-stale-member]", "quorum needs 2 of the 3 members, and only 2 can be"),
+    ("vvvu", "error[etcd-stale-member]", "was added but never started, and still counts toward"),
+    ("vvvvu", "warning[etcd-stale-member]", "quorum needs 3 of the 5 members, and only 4 can be"),
+    ("vvvvu", "warning[etcd-stale-member]", "start the member, or remove it with `etcdctl member"),
+  ]
+
+  @Test(arguments: stale)
+  func `a member that never started is an error if the others tolerate no failure`(
+    members: Members, findings: String, text: String
+  ) throws {
+    let found = try Checked(files: ["members.txt": members.memberList]).findings(in: .quorum)
+    #expect(found.summary == findings)
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  /// A zone may hold fewer than half of the voting members.
+  private static let spreads: [(members: Members, zones: String, rule: String?, text: String)] = [
+    ("vvv", "abc", nil, ""),
+    ("vvv", "aab", "two-zone-control-plane", "(a: 2, b: 1), so losing zone a"),
+    ("vvv", "abb", "two-zone-control-plane", "(a: 1, b: 2), so losing zone b"),
+    ("vvv", "ab-", nil, ""),
+    ("vvvv", "aabb", "two-zone-control-plane", "so losing either zone"),
+    ("vvvv", "abcd", nil, ""),
+    ("vvvv", "aabc", "etcd-domain-loses-quorum", "2 members would remain, but quorum is 3"),
+    ("vvvvv", "aabbc", nil, ""),
+    ("vvvvv", "abbbc", "etcd-domain-loses-quorum", "zone b has 3 of 5 members"),
+    ("vvvvv", "aaab-", nil, ""),
+    ("vvvvvv", "aabbcc", nil, ""),
+    ("vvvvvv", "aaabbc", "etcd-domain-loses-quorum", "zone a has 3 of 6 members"),
+    ("vvvl", "abca", nil, ""),
+    ("vvvl", "aabc", "two-zone-control-plane", "(a: 2, b: 1)"),
+  ]
+
+  private func zoneFindings(in checked: Checked) -> [Finding] {
+    checked.findings(in: .failureDomain).filter {
+      ["two-zone-control-plane", "etcd-domain-loses-quorum"].contains($0.rule)
+    }
+  }
+
+  @Test(arguments: spreads)
+  func `no zone may hold half of the voting members`(
+    members: Members, zones: String, rule: String?, text: String
+  ) throws {
+    let found = zoneFindings(in: try Checked(Self.nodes, members.spec(zones: zones)))
+    #expect(found.summary == rule.map { "warning[\($0)]" } ?? "")
+    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+  }
+
+  @Test(arguments: [("aaabb", ["a"]), ("aabb", ["a", "b"]), ("abbbc", ["b"]), ("aabc", ["a"])])
+  func `a finding names only the zones that lose quorum`(zones: String, fatal: [String]) throws {
+    let members = Members(stringLiteral: String(zones.map { _ in "v" }))
+    let found = zoneFindings(in: try Checked(Self.nodes, members.spec(zones: zones)))
+    #expect(found.map(\.risk.names) == [fatal])
+  }
+
+  @Test(arguments: ["aaabb", "aaabc"], [("1 zone", Severity.error), ("1 node", .warning)])
+  func `in production, a required zone is an error`(
+    zones: String, row: (requirement: String, severity: Severity)
+  ) throws {
+    let checked = try Checked(
+      Self.nodes, ("vvvvv" as Members).spec(zones: zones),
+      "requirements: {survive: [\(row.requirement)]}", profile: .prod)
+    #expect(zoneFindings(in: checked).map(\.severity) == [row.severity])
+  }
+}

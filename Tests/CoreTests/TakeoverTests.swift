@@ -1,0 +1,113 @@
+import ClusterModel
+import FaultTolerance
+import Rules
+import Testing
+
+/// A standby polls every 1 to 2.2 retry periods. At worst it needs one poll to read the last renewal, then
+/// waits for the stored lease, and needs another poll to notice its end. A read blocks while etcd has no
+/// leader, and fails after half the renew deadline, or a second if that is longer.
+@Suite struct TakeoverTests {
+  private static let etcd = Scheduler.etcd(heartbeat: 100, election: 1000)
+
+  private func seconds(_ value: Double?) -> Double? { value.map { ($0 * 1000).rounded() / 1000 } }
+
+  @Test(arguments: [
+    ("15s 10s 2s", 13.0, 23.8, 3.0), ("15900ms 10s 2s", 13, 23.8, 3),
+    ("137s 107s 26s", 111, 251.4, 4),
+    // etcd's election takes 1.9 s, which is longer than one of these polls.
+    ("6s 4s 800ms", 5.2, 9.66, 1.2),
+    // Here it also outlasts the first read, which is repeated one poll later.
+    ("5s 3s 250ms", 4.75, 8, 1.75),
+  ])
+  func `a takeover takes the lease and two polls`(
+    flags: String, earliest: Double, latest: Double, margin: Double
+  ) throws {
+    let takeover = try Checked(Scheduler.shared(flags), Self.etcd).assessment.takeover(
+      of: .scheduler)
+    #expect(seconds(takeover.earliestSeconds) == earliest)
+    #expect(seconds(takeover.latestSeconds) == latest)
+    #expect(seconds(takeover.marginSeconds) == margin)
+  }
+
+  /// A follower starts an election after E to 2E − 1 heartbeat intervals (raft `tickElection`).
+  @Test(arguments: [
+    (100, 1000, 0.8, 1.9, 23.8), (100, 500, 0.3, 0.9, 23.8), (100, 2500, 2.3, 4.9, 24.3),
+    (200, 2600, 2.2, 5, 28.8), (250, 5000, 4.5, 9.75, 33.55), (1000, 50000, 48, 99, 122.8),
+  ])
+  func `an etcd election delays the first read`(
+    heartbeat: Int, timeout: Int, earliest: Double, latest: Double, takeover: Double
+  ) throws {
+    let etcd = Scheduler.etcd(heartbeat: heartbeat, election: timeout)
+    let assessment = try Checked(Scheduler.shared("-"), etcd).assessment
+    #expect(seconds(assessment.timing(.etcdElection).earliestSeconds) == earliest)
+    #expect(seconds(assessment.timing(.etcdElection).latestSeconds) == latest)
+    #expect(seconds(assessment.takeover(of: .scheduler).latestSeconds) == takeover)
+  }
+
+  @Test(arguments: [
+    ("count: 3", "count: 3", 23.8), ("zones: {a: 3}", "zones: {b: 3}", 23.8),
+    ("zones: {a: 3}", "zones: {a: 1, b: 2}", 33.55), ("zones: {a: 3}", "count: 3", 33.55),
+  ])
+  func `an external etcd delays it only if one failure can take down both leaders`(
+    nodes: String, members: String, latest: Double
+  ) throws {
+    let checked = try Checked(
+      "controlPlane: {\(nodes)}",
+      "etcd: {topology: external, \(members), flags: {heartbeat-interval: 250, election-timeout: 5000}}"
+    )
+    #expect(seconds(checked.assessment.takeover(of: .scheduler).latestSeconds) == latest)
+  }
+
+  private static let replicas: [(flags: [String], earliest: Double?, latest: Double?)] = [
+    (["30s", "-", "-"], 13, 38.8),
+    (["- - 1s", "-", "-"], 13, 23.8),
+    (["- - 1s", "- - 1s", "-"], 13, 19.4),
+    // There is no standby, no election, or a replica that does not start.
+    (["-"], nil, nil), (["off", "-", "-"], nil, nil), (["5s", "-", "-"], nil, nil),
+  ]
+
+  @Test(arguments: replicas)
+  func `the longest lease and the quickest standby decide`(
+    flags: [String], earliest: Double?, latest: Double?
+  ) throws {
+    let takeover = try Checked(Scheduler.each(flags), Self.etcd).assessment.takeover(of: .scheduler)
+    #expect(seconds(takeover.earliestSeconds) == earliest)
+    #expect(seconds(takeover.latestSeconds) == latest)
+    #expect(takeover.meanSeconds == nil)
+  }
+
+  @Test(arguments: [
+    ("23800ms", nil), ("23700ms", "unsafe: 14s 9s 1800ms"), ("10s", "unsafe: 6s 4s 800ms"),
+    ("9540ms", "unsafe: 5s 3s 600ms"), ("9100ms", "unsafe: 5s 3s 500ms"),
+    ("8s", "unsafe: 5s 3s 250ms"),
+    ("7900ms", "none"),
+  ])
+  func `a limit gets the longest timings that meet it`(limit: String, fix: String?) throws {
+    let checked = try Checked(
+      Scheduler.shared("15s"), Self.etcd, "requirements: {controllerTakeover: \(limit)}")
+    #expect(checked.assessment.requirements.map(\.status) == [fix == nil ? .met : .notMet])
+    if let fix { #expect(try checked.leaseFix(in: .requirements) == fix) }
+  }
+
+  /// The renew deadline is a second longer than two election timeouts, and at least 3 seconds.
+  @Test(arguments: [(100, 500, "6.5s"), (100, 1000, "8s"), (250, 5000, "23.9s")])
+  func `the shortest limit outlasts an etcd election`(heartbeat: Int, election: Int, limit: String)
+    throws
+  {
+    let checked = try Checked(
+      Scheduler.shared("-"), Scheduler.etcd(heartbeat: heartbeat, election: election),
+      "requirements: {controllerTakeover: 1s}")
+    let text = checked.findings(in: .requirements).text
+    #expect(text.contains("the shortest possible limit is \(limit),"), "\(text)")
+  }
+
+  @Test(arguments: [("controllerTakeover: 10s", true), ("survive: [2 nodes]", false)])
+  func `a slow takeover does not make a single zone a fault`(requirement: String, isAccepted: Bool)
+    throws
+  {
+    let checked = try Checked(
+      "controlPlane: {zones: {a: 3}}", Self.etcd, "requirements: {\(requirement)}")
+    #expect(checked.assessment.requirements.map(\.status) == [.notMet])
+    #expect(checked.assessment.acceptsSingleDomain(at: "zone") == isAccepted)
+  }
+}

@@ -1,0 +1,102 @@
+import ClusterModel
+import FaultTolerance
+import Testing
+
+/// The control plane is up while etcd has quorum, and a load balancer, an API server, a controller manager
+/// and a scheduler are left.
+@Suite struct ToleranceTests {
+  private static let cloud = "[{name: front, kind: cloud}]"
+
+  private func assess(nodes: String, etcd: String, balancers: String = cloud) throws -> Assessment {
+    try Checked("controlPlane: {\(nodes)}", "etcd: \(etcd)", "loadBalancers: \(balancers)")
+      .assessment
+  }
+
+  private static func external(_ members: String) -> String { "{topology: external, \(members)}" }
+
+  /// `guaranteed` machines can always be lost, and `bestCase` machines if they are the right ones.
+  private static let machines:
+    [(nodes: Int, etcd: String, balancers: String, guaranteed: Int, bestCase: Int)] = [
+      (1, "stacked", cloud, 0, 0), (2, "stacked", cloud, 0, 0), (3, "stacked", cloud, 1, 1),
+      (4, "stacked", cloud, 1, 1), (5, "stacked", cloud, 2, 2),
+      (1, external("count: 3"), cloud, 0, 1), (2, external("count: 3"), cloud, 1, 2),
+      (2, external("count: 5"), cloud, 1, 3), (3, external("count: 5"), cloud, 2, 4),
+      (5, "stacked", "{count: 1, vip: 10.7.0.9}", 0, 2),
+      (5, "stacked", "{count: 2, vip: 10.7.0.9}", 1, 3),
+      (5, "stacked", "{count: 3, vip: 10.7.0.9}", 2, 4),
+    ]
+
+  @Test(arguments: machines)
+  func `the weakest tier decides how many machines can be lost`(
+    nodes: Int, etcd: String, balancers: String, guaranteed: Int, bestCase: Int
+  ) throws {
+    let assessment = try assess(nodes: "count: \(nodes)", etcd: etcd, balancers: balancers)
+    let row = assessment.tolerance(of: .controlPlane, against: .machine)
+    #expect(row?.tolerance == .exact(guaranteed))
+    #expect(row?.figures?.bestCase == bestCase)
+    #expect(assessment.standing == (guaranteed == 0 ? .fatal : .sound))
+
+    let points = assessment.singlePointsOfFailure(of: .controlPlane)
+    #expect(points.isComplete && points.certain.isEmpty == (guaranteed > 0))
+  }
+
+  @Test(arguments: [
+    ("a: 3", 0, ["a"]), ("a: 2, b: 1", 0, ["a"]), ("a: 2, b: 2", 0, ["a", "b"]),
+    ("a: 1, b: 1, c: 1", 1, []), ("a: 2, b: 1, c: 1", 0, ["a"]), ("a: 2, b: 2, c: 1", 1, []),
+    ("a: 1, b: 1, c: 1, d: 1, e: 1", 2, []),
+  ])
+  func `a zone can be lost if the others keep a majority`(
+    zones: String, tolerance: Int, fatal: [String]
+  )
+    throws
+  {
+    let assessment = try assess(nodes: "zones: {\(zones)}", etcd: "stacked")
+    #expect(assessment.tolerance(against: .domain("zone")) == .exact(tolerance))
+    #expect(assessment.singlePointsOfFailure(of: .controlPlane).certain.map(\.name) == fatal)
+    #expect(assessment.standing == (fatal.isEmpty ? .sound : .fatal))
+  }
+
+  /// The load balancers may both be in the zone that fails. One spare node may be anywhere.
+  @Test(arguments: [
+    ("zones: {a: 1, b: 1, c: 1}", "{count: 2, vip: 10.7.0.9}", FailureTolerance.atMost(1)),
+    (
+      "nodes: [{name: m1, domains: {zone: a}}, {name: m2, domains: {zone: b}}, {name: m3}]", cloud,
+      .exact(1)
+    ),
+    ("nodes: [{name: m1, domains: {zone: a}}, {name: m2}, {name: m3}]", cloud, .atMost(1)),
+  ])
+  func `a machine without a zone makes the figure a bound if it could lower it`(
+    nodes: String, balancers: String, tolerance: FailureTolerance
+  ) throws {
+    let etcd = Self.external("zones: {a: 1, b: 1, c: 1}")
+    let assessment = try assess(nodes: nodes, etcd: etcd, balancers: balancers)
+    #expect(assessment.tolerance(against: .domain("zone")) == tolerance)
+    #expect(assessment.standing == (tolerance == .exact(1) ? .sound : .open))
+  }
+
+  @Test(arguments: [(1, VerdictLevel.fatal), (2, .open)])
+  func `an unknown etcd leaves only the certain single points of failure`(
+    nodes: Int, standing: VerdictLevel
+  ) throws {
+    let assessment = try assess(nodes: "count: \(nodes)", etcd: "external")
+    let points = assessment.singlePointsOfFailure(of: .controlPlane)
+    #expect(assessment.tolerance(against: .machine) == .unknown)
+    #expect(!points.isComplete && points.certain.isEmpty == (nodes > 1))
+    #expect(assessment.standing == standing)
+  }
+
+  @Test(arguments: [
+    ("survive: [2 nodes]", RequirementOutcome.Status.met), ("survive: [3 nodes]", .notMet),
+    ("survive: [1 zone]", .met), ("survive: [2 zones]", .notMet),
+    ("survive: [1 zone + 1 node]", .notMet), ("survive: [1 rack]", .notProven),
+    ("duringMaintenance: {node: 1}", .met), ("duringMaintenance: {node: 2}", .notMet),
+  ])
+  func `five nodes in three zones lose quorum with any third node`(
+    requirement: String, status: RequirementOutcome.Status
+  ) throws {
+    let checked = try Checked(
+      "controlPlane: {zones: {a: 2, b: 2, c: 1}}", "etcd: stacked", "loadBalancers: \(Self.cloud)",
+      "requirements: {\(requirement)}")
+    #expect(checked.assessment.requirements.map(\.status) == [status])
+  }
+}
