@@ -27,19 +27,25 @@ import Testing
     #expect(leaks.isEmpty, "\(what)")
   }
 
-  private static let commands = [
-    ("check -v INPUT", "text concise json sarif junit github gitlab checkstyle markdown html"),
-    ("check page/setup.md", "text json"), ("table INPUT", "text markdown json csv html openpsa"),
-    ("diagram INPUT", "mermaid dot svg"), ("report INPUT", "html"), ("inputs INPUT", "text json"),
-    ("convert INPUT", "yaml json"), ("status INPUT", "text json prometheus"),
-    ("improve INPUT", "text json yaml"), ("what-if --fail m1 INPUT", "text json"),
-    ("can-drain m1 INPUT", "text json"), ("diff INPUT kubeadm", "text markdown json"),
-    ("migrate INPUT spec", "text markdown json"), ("plan INPUT", "text json yaml"),
-    ("migrate INPUT --dead m2 --recover", "text markdown json"),
-  ].flatMap { command, formats in formats.split(separator: " ").map { "\(command) -o \($0)" } }
+  /// The arguments of the commands that need more than `INPUT`, or that have several modes.
+  private static let arguments = [
+    "check": ["-v INPUT"], "what-if": ["--fail m1 INPUT"], "can-drain": ["m1 INPUT"],
+    "diff": ["INPUT kubeadm"], "migrate": ["INPUT spec", "INPUT --dead m2 --recover"],
+  ]
+
+  /// Returns every command that reads config, once for each case of its format enum.
+  private static func commands() throws -> [String] {
+    let all = try Subcommand.allWithInput().flatMap { command in
+      arguments[command.name, default: ["INPUT"]].flatMap { arguments in
+        command.formats.map { "\(command.name) \(arguments) -o \($0)" }
+      }
+    }
+    try #require(all.contains("check -v INPUT -o sarif"))
+    return all + ["check page/setup.md -o text", "check page/setup.md -o json"]
+  }
 
   /// Each command gets all files, some of which are invalid, and then inputs that it can answer for.
-  @Test(.slow, arguments: commands)
+  @Test(.slow, arguments: try commands())
   func `no command prints the marker`(_ command: String) throws {
     let directory = try TemporaryDirectory()
     try Self.plant(in: directory)

@@ -9,28 +9,18 @@ import Testing
   private static let marker = "qzvwk"
   private static let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
 
-  /// Every other command is tested, so that a new or changed one cannot drop out.
-  private static let commandsWithoutInput: Set = [
-    "explain", "rules", "schema", "init", "config", "lsp", "completions", "man", "help",
-  ]
-
   private enum Placement: CaseIterable { case sameLine, nextLine, syntaxError }
 
   /// The arguments for every output format of every command that reads files, according to the
   /// program itself. `INPUT` and `MACHINE` stand for an example and one of its machines.
   private static func commands() throws -> [[String]] {
-    let help = try Haplan.run(["--experimental-dump-help"]).json()["command"] as? [String: Any]
-    return (help?["subcommands"] as? [[String: Any]] ?? []).flatMap { command -> [[String]] in
-      let name = command["commandName"] as? String ?? ""
-      let arguments = command["arguments"] as? [[String: Any]] ?? []
-      let names = arguments.compactMap { $0["valueName"] as? String }
-      guard !commandsWithoutInput.contains(name) else { return [] }
+    try Subcommand.allWithInput().flatMap { command -> [[String]] in
+      let (name, names) = (command.name, command.valueNames)
       let inputs =
         (names.contains("machines") ? ["MACHINE"] : [])
         + (names.contains("fail") ? ["--fail", "MACHINE"] : [])
         + (["migrate", "diff"].contains(name) ? ["INPUT", "INPUT"] : ["INPUT"])
-      let output = arguments.first { $0["valueName"] as? String == "output" }
-      let formats = (output?["allValues"] as? [String])?.map { ["-o", $0] } ?? [[]]
+      let formats = command.formats.isEmpty ? [[]] : command.formats.map { ["-o", $0] }
       return (formats + (names.contains("diff") ? [["--diff"]] : [])).map { [name] + $0 + inputs }
     }
   }

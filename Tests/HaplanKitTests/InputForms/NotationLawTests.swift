@@ -36,12 +36,17 @@ import Testing
     var rules: Set<String> { errors.union(warnings) }
   }
 
+  /// The rules that report the effect of a fault on a requirement, beside the rule for the fault itself.
+  private static let requirementRules = ["requirement-unmet", "requirement-unproven"]
+
   @Test(arguments: SmallCluster.Form.allCases)
   func `a shorter notation excuses no fault, and invents none`(form: SmallCluster.Form) throws {
     for cluster in SmallCluster.all.sampled {
       let listed = try LawCase("\(cluster)", spec: cluster.text(.addresses, form))
       let expected = try Answer(listed)
-      #expect(expected.rules.isEmpty == cluster.isSound, listed.comment)
+      let faultRules = expected.rules.subtracting(Self.requirementRules)
+      #expect(faultRules == Set([cluster.expectedRule].compactMap(\.self)), listed.comment)
+      #expect(expected.rules.isEmpty == faultRules.isEmpty, listed.comment)
       #expect(expected.placement.rawValue == cluster.topology.rawValue, listed.comment)
       #expect(expected.counts == [cluster.size, cluster.size], listed.comment)
 
@@ -55,7 +60,7 @@ import Testing
         #expect(answer.placement == expected.placement, item.comment)
         #expect(answer.counts == expected.counts, item.comment)
         #expect(answer.errors.isEmpty && answer.standing == .open, item.comment)
-        #expect(!answer.warnings.isDisjoint(with: expected.rules), item.comment)
+        #expect(answer.warnings.isSuperset(of: faultRules), item.comment)
       }
     }
   }

@@ -29,8 +29,24 @@ struct SmallCluster {
     }
   }
 
-  /// Whether the cluster has no fault. A loopback endpoint is normal for stacked etcd.
-  var isSound: Bool { fault == nil || (fault == .loopbackEndpoint && topology == .stacked) }
+  /// The rule that must report the fault, or `nil` if there is none. A loopback endpoint is normal for
+  /// stacked etcd.
+  var expectedRule: String? {
+    switch fault {
+    case nil: nil
+    case .loopbackEndpoint: topology == .stacked ? nil : "etcd-servers-localhost-no-member"
+    case .peerPort, .onePeerPort: "etcd-servers-peer-port"
+    case .oneEndpoint: "etcd-servers-incomplete"
+    case .noEndpoint: "etcd-servers-missing"
+    case .extraEndpoint: "etcd-servers-unknown-endpoint"
+    case .endpointIsNode: "control-plane-endpoint-is-a-node"
+    case .oneBackend: "lb-backend-missing"
+    case .extraBackend: "lb-backend-stale"
+    case .backendPort: "lb-out-of-reach"
+    case .oneBalancer: "lb-single-instance"
+    case .shortLease: "leader-elect-lease-not-greater-than-renew"
+    }
+  }
 
   /// Whether a file without addresses leaves open which host is wrong, or whether it is another proxy.
   var isAmbiguousWithoutAddresses: Bool {
