@@ -139,7 +139,8 @@ package enum ClusterSchema {
     [
       .init(
         "connectsTo", .choice(ControllerInstance.Path.allCases.map(\.rawValue)),
-        "Whether the component uses its local API server or the control-plane endpoint."),
+        "Whether the component uses its local API server or the endpoint (default: `local`, if there is one)."
+      ),
       leaseFlags,
     ])
 
@@ -182,7 +183,7 @@ package enum ClusterSchema {
         "The nodes, each as a name, an address or a mapping.", example: "[cp-1, cp-2, cp-3]"),
       .init(
         "etcdEndpoints", .choice(EndpointPolicy.allCases.map(\.rawValue)),
-        "The etcd members that each API server uses without --etcd-servers (default: `all`, unless stacked)."
+        "The etcd members that each API server uses without --etcd-servers (default: `local` beside a stacked member, else `all`)."
       ),
       .init("apiServer", apiServer, "kube-apiserver settings for all nodes."),
       .init(
