@@ -27,19 +27,14 @@ extension Comparison {
     from old: (cluster: Cluster, figures: ClusterFigures),
     to new: (cluster: Cluster, figures: ClusterFigures)
   ) -> [DiffReport.Fact] {
+    let removals = [removalOfNodes(from: old.cluster, to: new.cluster)].compactMap(\.self)
     if old.figures.hasVerdict, !new.figures.hasVerdict {
-      let nodes = [old, new].map { $0.cluster.controlPlaneNodes.map(\.name) }
-      let loss = lossOfCheck("fault tolerance", becoming: "unknown")
-      guard !nodes[1].isEmpty, nodes[1].count < nodes[0].count else { return [loss] }
-      let subject =
-        old.cluster.listsNodesOnlyAsBackends
-        ? "backends of the load balancer" : "control-plane nodes found"
-      let removal = DiffReport.Fact(
-        .nodesFound, subject: subject, before: .init(Words.few(nodes[0])),
-        after: .init(Words.few(nodes[1])),
-        direction: .worse)
-      return [removal, loss]
+      return removals + [lossOfCheck("fault tolerance", becoming: "unknown")]
     }
+    // Even without a verdict, it is a loss if too few nodes are left to count them.
+    let hasLostCount = old.cluster.isControlPlaneComplete && !new.cluster.isControlPlaneComplete
+    if hasLostCount, !removals.isEmpty { return removals }
+
     let counts = [old, new].map { $0.cluster.balancers.count { $0.kind != .nodeLocal } }
     let access = [old, new].map(\.figures.clientAccess)
     func fact(_ subject: String, _ values: [String]) -> DiffReport.Fact {
@@ -52,6 +47,20 @@ extension Comparison {
     }
     guard access[1] == .unknown, counts[1] < min(counts[0], 2) else { return [] }
     return [fact("load balancers and VIP holders found", counts.map { "\($0)" })]
+  }
+
+  /// Returns the fact that fewer control-plane nodes are found, unless none is.
+  private static func removalOfNodes(from before: Cluster, to after: Cluster) -> DiffReport.Fact? {
+    let old = before.controlPlaneNodes.map(\.name)
+    let new = after.controlPlaneNodes.map(\.name)
+    guard !new.isEmpty, new.count < old.count else { return nil }
+
+    let subject =
+      before.listsNodesOnlyAsBackends
+      ? "backends of the load balancer" : "control-plane nodes found"
+    return DiffReport.Fact(
+      .nodesFound, subject: subject, before: .init(Words.few(old)), after: .init(Words.few(new)),
+      direction: .worse)
   }
 
   /// Returns whether the verdict, or the tolerance for a failure-domain type, is no longer known.

@@ -47,7 +47,20 @@ extension Cluster {
     // Other rules report an endpoint or a backend on the wrong port.
     let addresses = balancers.flatMap(\.listedBackends).map(\.text) + [endpoint].compactMap(\.self)
     let statedPorts = (flagValues + addresses.map(\.value)).compactMap(Self.port)
-    return proxyPorts.union(statedPorts).union(Self.componentPorts)
+    var componentPorts = Self.componentPorts.union(statedPorts)
+    if isDedicated(balancer) { componentPorts.remove(StandardPort.apiServer) }
+    return proxyPorts.union(componentPorts)
+  }
+
+  /// Returns whether a load balancer's own address shows that its machine is none of its backends.
+  private func isDedicated(_ balancer: LoadBalancer) -> Bool {
+    let backends = balancer.listedBackends.map(\.fact.host)
+    guard balancer.node == nil, let own = balancer.vrrp.firstResult(\.unicastSource)?.value,
+      IPAddress.parse(own) != nil, !backends.isEmpty
+    else { return false }
+
+    // A backend's other address, as on a network for VRRP alone, would be in another subnet.
+    return backends.allSatisfy { $0 != own && HostName.areInSameSubnet($0, own) }
   }
 
   private func proxyPorts(beside balancer: LoadBalancer) -> Set<Int>? {

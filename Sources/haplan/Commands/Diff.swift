@@ -85,7 +85,7 @@ struct Diff: ClusterCommand {
     for item in problems {
       Output.notice(
         "\(commit.prefix(12)): \(item.path) is invalid in this revision (\(item.problem.message)), "
-          + "so its cluster was not compared")
+          + "so its cluster was compared only by its size")
     }
   }
 

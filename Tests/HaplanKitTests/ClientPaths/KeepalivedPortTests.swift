@@ -31,7 +31,7 @@ import Testing
   /// Returns the help of each finding on a script's port.
   private static func help(
     _ command: String, beside files: [(path: String, text: String)] = [("haproxy.cfg", haproxy)],
-    otherInstance: String = "", rule: String = "lb-health-check-refused"
+    setting: String = "", otherInstance: String = "", rule: String = "lb-health-check-refused"
   ) throws -> [String?] {
     let keepalived = """
       vrrp_script proxy {
@@ -40,6 +40,7 @@ import Testing
       vrrp_instance api {
         interface eth0
         virtual_router_id 20
+        \(setting)
         virtual_ipaddress {
           10.0.0.9
         }
@@ -79,6 +80,19 @@ import Testing
   ) throws {
     #expect(try Self.help(command, rule: "keepalived-script-missing").count == count)
     #expect(try Self.help(command).isEmpty)
+  }
+
+  /// The backends are 10.0.0.1 and 10.0.0.2.
+  @Test(arguments: [("10.0.0.5", true), ("10.0.0.1", false), ("172.16.0.1", false)])
+  func `no API server listens on a dedicated load balancer`(_ own: String, _ isDedicated: Bool)
+    throws
+  {
+    let command = "curl -sfk https://localhost:6443/healthz"
+    let setting = "unicast_src_ip \(own)"
+    #expect(try Self.help(command, setting: setting).count == (isDedicated ? 1 : 0))
+    #expect(
+      try Self.help(command, setting: setting, rule: "keepalived-script-missing").count
+        == (isDedicated ? 0 : 1))
   }
 
   @Test func `every listener of nginx counts`() throws {

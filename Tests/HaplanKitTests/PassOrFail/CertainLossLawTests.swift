@@ -95,6 +95,23 @@ import Testing
     #expect(try !Design(nodes: "count: 3").read().isWorse(than: base))
   }
 
+  /// Only the backends show the nodes, and nothing shows the size of etcd.
+  @Test(arguments: [(1, true), (3, false), (4, false)])
+  func `a cut to one backend is a loss at any size of etcd`(count: Int, isWorse: Bool) throws {
+    func read(backends: Int) throws -> LawCase {
+      let kubeadm = """
+        apiVersion: kubeadm.k8s.io/v1beta4
+        kind: ClusterConfiguration
+        controlPlaneEndpoint: 10.0.0.100:6443
+        etcd: {external: {endpoints: ['http://etcd.shop.test:2379']}}
+
+        """
+      let haproxy = SampleFile.haproxy((1...backends).map { "m\($0)" })
+      return try LawCase("backends", [("kubeadm.yaml", kubeadm), ("lb1/haproxy.cfg", haproxy)])
+    }
+    #expect(try read(backends: count).isWorse(than: read(backends: 3)) == isWorse)
+  }
+
   @Test func `a table stays current if a supplied fact reveals an old weakness`() throws {
     let nodes = "nodes: [{name: a, address: 10.7.0.1}, {name: b, address: 10.7.0.2}]"
     let base = try Design(nodes: nodes, balancers: nil).read()

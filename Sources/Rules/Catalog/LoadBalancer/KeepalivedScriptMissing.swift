@@ -21,11 +21,14 @@ struct KeepalivedScriptMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
+    // Another rule reports a script that always fails.
+    let failing = Set(view.cluster.unservedPortProbes.map(\.script.name.span))
     var seen: Set<Span> = []
     var found: [(name: String, instance: VRRPInstance)] = []
     for balancer in view.cluster.balancers {
       guard !balancer.isKernelBased || reachesOnlyItsOwnServer(balancer) else { continue }
       for instance in balancer.vrrp where !instance.tracksService {
+        if instance.scripts.contains(where: { failing.contains($0.name.span) }) { continue }
         guard !instance.isIncomplete, seen.insert(instance.name.span).inserted else { continue }
         found.append((balancer.name, instance))
       }
