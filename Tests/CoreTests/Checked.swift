@@ -29,7 +29,7 @@ struct Checked {
 
     self.files = files
     self.profile = profile
-    cluster = try #require(reading.clusters.first, "\(files)")
+    cluster = try #require(reading.models.first, "\(files)")
     assessment = Assessment(cluster)
     report = Checking.report(of: reading, options: options)
   }
@@ -66,9 +66,18 @@ extension [Finding] {
     map { "\($0.severity.rawValue)[\($0.rule)]" }.sorted().joined(separator: " ")
   }
 
-  /// The messages, labels, notes and help of the findings.
+  /// Expects this summary, and that a message, label, note, help or fix has the text.
+  func expect(_ expected: String, text: String = "", at location: SourceLocation = #_sourceLocation)
+  {
+    #expect(summary == expected, sourceLocation: location)
+    #expect(text.isEmpty || self.text.contains(text), "\(self.text)", sourceLocation: location)
+  }
+
+  /// The messages, labels, notes, help and fixes of the findings.
   var text: String {
-    flatMap { [$0.message, $0.label, $0.help].compactMap(\.self) + $0.notes }.joined(
+    flatMap {
+      [$0.message, $0.label, $0.help].compactMap(\.self) + $0.notes + $0.fixes.map(\.title)
+    }.joined(
       separator: "\n")
   }
 }

@@ -6,39 +6,6 @@ import Testing
 /// An API server works while one voting member in its `--etcd-servers` is up. A list is therefore an error
 /// if etcd survives the loss of all its members.
 @Suite struct EtcdServersTests {
-  /// Returns the flags for a list such as `1 2:2380 http:3`, in which N stands for https://10.7.1.N:2379.
-  private static func flags(_ list: String) -> String {
-    let urls = list.split(separator: " ").map { item in
-      let scheme = item.hasPrefix("http:") ? "http" : "https"
-      let parts = item.trimmingPrefix("http:").split(separator: ":")
-      let host = Int(parts[0]) == nil ? String(parts[0]) : "10.7.1.\(parts[0])"
-      return "\(scheme)://\(host):\(parts.count > 1 ? parts[1] : "2379")"
-    }
-    return "apiServer: {flags: {etcd-servers: '\(urls.joined(separator: ","))'}}"
-  }
-
-  private func check(_ lists: [String], etcd: String, profile: Profile = .standard) throws
-    -> Checked
-  {
-    let nodes = zip(1..., lists).map { "{name: m\($0), \(Self.flags($1))}" }
-    let own = lists.count == 1 ? "count: 3, \(Self.flags(lists[0]))" : nil
-    return try Checked(
-      "controlPlane: {\(own ?? "nodes: [\(nodes.joined(separator: ", "))]")}", etcd,
-      profile: profile)
-  }
-
-  /// Returns the safety of the first finding's fix and the first node's new list, such as `safe: 1 2 3`.
-  private func listAfterFix(of checked: Checked) throws -> String {
-    guard let finding = checked.findings(in: .etcdEndpoints).first,
-      let (safety, result) = try checked.applyingFix(of: finding)
-    else { return "none" }
-
-    let server = try #require(result.cluster.apiServers.first ?? result.cluster.commonAPIServer)
-    let list = try #require(server.invocation.flag("etcd-servers")?.flag.text)
-    return
-      "\(safety): \(list.replacing(/https:\/\/|10\.7\.1\.|:2379/, with: "").replacing(",", with: " "))"
-  }
-
   private static let incomplete = "[etcd-servers-incomplete]"
   private static let unknown = "[etcd-servers-unknown-endpoint]"
 
@@ -73,9 +40,9 @@ import Testing
   func `a shared list needs every voting member`(
     members: Members, list: String, findings: String, fix: String
   ) throws {
-    let checked = try check([list], etcd: members.spec())
+    let checked = try Checked(lists: [list], etcd: members.spec())
     #expect(checked.findings(in: .etcdEndpoints).summary == findings)
-    #expect(try listAfterFix(of: checked) == fix)
+    #expect(try checked.listFix() == fix)
   }
 
   @Test(arguments: [
@@ -87,7 +54,7 @@ import Testing
   )
     throws
   {
-    let assessment = try check([list], etcd: ("vvv" as Members).spec()).assessment
+    let assessment = try Checked(lists: [list], etcd: ("vvv" as Members).spec()).assessment
     #expect(
       assessment.tolerance(of: .apiWrite, against: .etcdMember)?.tolerance.proven == tolerance)
     #expect(assessment.status(of: .apiWrite) == (tolerance == nil ? .down : .works))
@@ -113,17 +80,17 @@ import Testing
   func `each API server's own list needs every voting member`(
     lists: [String], findings: String, text: String
   ) throws {
-    let found = try check(lists, etcd: ("vvv" as Members).spec()).findings(in: .etcdEndpoints)
-    #expect(found.summary == findings)
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    let found = try Checked(lists: lists, etcd: ("vvv" as Members).spec()).findings(
+      in: .etcdEndpoints)
+    found.expect(findings, text: text)
   }
 
   @Test(arguments: [("1 2 3", "safe: 1 2 3"), ("1 2 3 7", "safe: 1 2 8 9 3")])
   func `another API server's exact list shows that spare endpoints are typos`(
     other: String, fix: String
   ) throws {
-    let checked = try check(["1 2 8 9", other], etcd: ("vvv" as Members).spec())
-    #expect(try listAfterFix(of: checked) == fix)
+    let checked = try Checked(lists: ["1 2 8 9", other], etcd: ("vvv" as Members).spec())
+    #expect(try checked.listFix() == fix)
   }
 
   @Test(arguments: [
@@ -131,9 +98,9 @@ import Testing
     ("1 2 4", "m2 has 1 missing and 1 extra"),
   ])
   func `without a list of members, the API servers must agree`(other: String, text: String) throws {
-    let found = try check(["1 2 3", other], etcd: "etcd: external").findings(in: .etcdEndpoints)
-    #expect(found.summary == (text.isEmpty ? "" : "warning[etcd-servers-differ]"))
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    let found = try Checked(lists: ["1 2 3", other], etcd: "etcd: external").findings(
+      in: .etcdEndpoints)
+    found.expect((text.isEmpty ? "" : "warning[etcd-servers-differ]"), text: text)
   }
 
   /// kubeadm lists only the local member, which fails together with its API server.
@@ -141,7 +108,7 @@ import Testing
   func `a stacked API server may list only its local member`(profile: Profile, findings: String)
     throws
   {
-    let checked = try check(["localhost"], etcd: "etcd: stacked", profile: profile)
+    let checked = try Checked(lists: ["localhost"], etcd: "etcd: stacked", profile: profile)
     #expect(checked.findings(in: .etcdEndpoints).summary == findings)
     #expect(checked.assessment.tolerance(against: .machine) == .exact(1))
   }
@@ -159,8 +126,8 @@ import Testing
   func `a guessed or made-up URL is never a safe fix`(members: String, list: String, fix: String)
     throws
   {
-    let checked = try check([list], etcd: "etcd: {topology: external, \(members)}")
-    #expect(try listAfterFix(of: checked) == fix)
+    let checked = try Checked(lists: [list], etcd: "etcd: {topology: external, \(members)}")
+    #expect(try checked.listFix() == fix)
   }
 
   @Test func `a list that kubeadm writes gets only a suggestion`() throws {

@@ -55,8 +55,7 @@ import Testing
   ) throws {
     let checked = try Checked(Scheduler.shared(flags), "etcd: stacked")
     let found = checked.findings(in: .leaderElection)
-    #expect(found.summary == findings)
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    found.expect(findings, text: text)
     #expect(
       checked.assessment.status(of: .scheduling) == (findings.hasPrefix("error") ? .down : .works))
   }
@@ -93,8 +92,7 @@ import Testing
     throws
   {
     let found = try Checked(Scheduler.each(flags), "etcd: stacked").findings(in: .leaderElection)
-    #expect(found.summary == findings)
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    found.expect(findings, text: text)
   }
 
   @Test(arguments: [
@@ -109,8 +107,7 @@ import Testing
       "controlPlane: {count: \(nodes), \(Scheduler.flags("off"))}",
       "etcd: {topology: external, count: \(members)}")
     let found = checked.findings(in: .leaderElection)
-    #expect(found.summary == findings)
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    found.expect(findings, text: text)
   }
 
   /// Kubernetes 1.24 removed the first two lock types, and 1.27 the two that lead from them to `leases`.

@@ -105,4 +105,14 @@ import Testing
     #expect(fix.safety == safety)
     #expect(fix.result.findings(in: .leaderElection).isEmpty)
   }
+
+  @Test(arguments: [
+    ("7s", "raise --leader-elect-lease-duration to 15s"),
+    ("10s", "set --leader-elect-renew-deadline to 6s and"),
+    ("10s 15s", "set --leader-elect-lease-duration to 15s and"),
+  ])
+  func `a fix says what it changes`(flags: String, title: String) throws {
+    let found = try Checked(Scheduler.shared(flags), "etcd: stacked").findings(in: .leaderElection)
+    #expect(found.first?.fixes.first?.title.hasPrefix(title) == true, "\(found.text)")
+  }
 }

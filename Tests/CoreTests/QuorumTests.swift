@@ -65,8 +65,7 @@ import Testing
     members: Members, findings: String, text: String
   ) throws {
     let found = try Checked(Self.nodes, members.spec()).findings(in: .quorum)
-    #expect(found.summary == findings)
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    found.expect(findings, text: text)
   }
 
   @Test(arguments: [
@@ -103,8 +102,7 @@ import Testing
     members: Members, findings: String, text: String
   ) throws {
     let found = try Checked(files: ["members.txt": members.memberList]).findings(in: .quorum)
-    #expect(found.summary == findings)
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    found.expect(findings, text: text)
   }
 
   /// A zone may hold fewer than half of the voting members.
@@ -136,8 +134,7 @@ import Testing
     members: Members, zones: String, rule: String?, text: String
   ) throws {
     let found = zoneFindings(in: try Checked(Self.nodes, members.spec(zones: zones)))
-    #expect(found.summary == rule.map { "warning[\($0)]" } ?? "")
-    #expect(text.isEmpty || found.text.contains(text), "\(found.text)")
+    found.expect(rule.map { "warning[\($0)]" } ?? "", text: text)
   }
 
   @Test(arguments: [("aaabb", ["a"]), ("aabb", ["a", "b"]), ("abbbc", ["b"]), ("aabc", ["a"])])
@@ -155,5 +152,79 @@ import Testing
       Self.nodes, ("vvvvv" as Members).spec(zones: zones),
       "requirements: {survive: [\(row.requirement)]}", profile: .prod)
     #expect(zoneFindings(in: checked).map(\.severity) == [row.severity])
+  }
+
+  @Test(arguments: [
+    (1, "3 learners exceed the limit of 1"), (2, "3 learners exceed the limit of 2"), (3, ""),
+  ])
+  func `--max-learners limits the learners`(limit: Int, text: String) throws {
+    let etcd = ("vvvlll" as Members).spec().replacing(
+      "external,", with: "external, flags: {max-learners: \(limit)},")
+    let found = try Checked(Self.nodes, etcd).findings(in: .quorum).filter {
+      $0.message.contains("limit")
+    }
+    found.expect(text.isEmpty ? "" : "warning[etcd-learner-counted]", text: text)
+  }
+
+  @Test(arguments: [(4, "note"), (6, "warning")])
+  func `OpenShift supports four members, and no other even number`(count: Int, severity: String)
+    throws
+  {
+    let config = """
+      apiVersion: v1
+      baseDomain: shop.test
+      metadata: {name: shop}
+      controlPlane: {name: master, replicas: \(count)}
+      compute: [{name: worker, replicas: 2}]
+      platform: {none: {}}
+
+      """
+    try Checked(files: ["install-config.yaml": config]).findings(in: .quorum)
+      .expect("\(severity)[etcd-even-member-count]")
+  }
+
+  /// Before Kubernetes 1.34, a separate etcd cluster affects only its own resources.
+  @Test(arguments: [
+    (1, "1.33", "error[etcd-single-member]", "blocks writes to events"),
+    (2, "1.33", "error[etcd-two-members]", "single point of failure for writes to events"),
+    (2, "1.34", "error[etcd-two-members]", "blocks all writes"),
+    (3, "1.34", "", ""),
+    (
+      4, "1.34", "warning[etcd-even-member-count] warning[etcd-multi-cluster-members-inconsistent]",
+      "etcd cluster events: 4 members"
+    ),
+  ])
+  func `a separate etcd cluster has its own quorum`(
+    count: Int, version: String, findings: String, text: String
+  ) throws {
+    let events = "{name: events, resources: [/events], topology: external, count: \(count)}"
+    try Checked(
+      "kubernetesVersion: '\(version)'", Self.nodes,
+      "etcd: {topology: stacked, overrides: [\(events)]}"
+    )
+    .findings(in: .quorum).expect(findings, text: text)
+  }
+
+  @Test(arguments: ["v", "vv", "vvvv"] as [Members])
+  func `another number of members is the remedy`(members: Members) throws {
+    #expect(
+      try Checked(Self.nodes, members.spec()).findings(in: .quorum).map(\.concernsTopology) == [
+        true
+      ])
+  }
+
+  @Test func `an incomplete list has no even count`() throws {
+    let checked = try Checked("partial: [members]", Self.nodes, ("vvvv" as Members).spec())
+    #expect(!checked.cluster.etcd.hasEvenMemberCount)
+    checked.findings(in: .quorum).expect("")
+  }
+
+  @Test(arguments: [
+    ("e1", "error[etcd-duplicate-member-name]"), ("default", "warning[etcd-duplicate-member-name]"),
+  ])
+  func `each member needs a name of its own`(name: String, findings: String) throws {
+    let list = ("vvv" as Members).memberList.replacing(" e3,", with: " \(name),")
+    let text = name == "e1" ? "remove the old member" : "every unnamed member"
+    try Checked(files: ["members.txt": list]).findings(in: .quorum).expect(findings, text: text)
   }
 }

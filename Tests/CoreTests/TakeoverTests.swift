@@ -90,15 +90,21 @@ import Testing
   }
 
   /// The renew deadline is a second longer than two election timeouts, and at least 3 seconds.
-  @Test(arguments: [(100, 500, "6.5s"), (100, 1000, "8s"), (250, 5000, "23.9s")])
-  func `the shortest limit outlasts an etcd election`(heartbeat: Int, election: Int, limit: String)
+  @Test(arguments: [
+    (100, 500, "6.5s", "a slow request"), (100, 1000, "8s", "an etcd election"),
+    (250, 5000, "23.9s", "an etcd election"),
+  ])
+  func `the shortest limit outlasts an etcd election`(
+    heartbeat: Int, election: Int, limit: String, stall: String
+  )
     throws
   {
     let checked = try Checked(
       Scheduler.shared("-"), Scheduler.etcd(heartbeat: heartbeat, election: election),
       "requirements: {controllerTakeover: 1s}")
-    let text = checked.findings(in: .requirements).text
-    #expect(text.contains("the shortest possible limit is \(limit),"), "\(text)")
+    checked.findings(in: .requirements).expect(
+      "error[requirement-unmet]",
+      text: "limit is \(limit), because the renew deadline must outlast \(stall)")
   }
 
   @Test(arguments: [("controllerTakeover: 10s", true), ("survive: [2 nodes]", false)])
@@ -109,5 +115,33 @@ import Testing
       "controlPlane: {zones: {a: 3}}", Self.etcd, "requirements: {\(requirement)}")
     #expect(checked.assessment.requirements.map(\.status) == [.notMet])
     #expect(checked.assessment.acceptsSingleDomain(at: "zone") == isAccepted)
+  }
+
+  /// On average, the last renewal is half a retry period old, and each of the two polls is 0.8375 periods away.
+  @Test func `the mean counts the time that is left of each poll`() throws {
+    let takeover = try Checked(Scheduler.each(["-", "-"]), Self.etcd).assessment.takeover(
+      of: .scheduler)
+    #expect(seconds(takeover.meanSeconds) == 17.35)
+  }
+
+  /// With an election timeout of 2.5 s, the renew deadline is at least 6 s, and an election takes 4.9 s.
+  @Test(arguments: [
+    ("19200ms", "unsafe: 9s 6s 1200ms"), ("18300ms", "unsafe: 9s 6s 1s"),
+    ("17300ms", "unsafe: 8s 6s 1s"),
+    ("15100ms", "unsafe: 8s 6s 500ms"), ("1000s", "unsafe: 600s 400s 80s"),
+  ])
+  func `the timings shrink in the upstream ratio for as long as possible`(
+    limit: String, fix: String
+  ) throws {
+    let checked = try Checked(
+      Scheduler.shared("2000s"), Scheduler.etcd(heartbeat: 100, election: 2500),
+      "requirements: {controllerTakeover: \(limit)}")
+    #expect(try checked.leaseFix(in: .requirements) == fix)
+  }
+
+  @Test func `timings that meet a limit exactly are kept`() throws {
+    let assessment = try Checked(Scheduler.shared("-"), Self.etcd).assessment
+    #expect(assessment.leaseChoice(within: 23_800_000_000) == .keep)
+    #expect(assessment.leaseChoice(within: 23_799_999_999) != .keep)
   }
 }

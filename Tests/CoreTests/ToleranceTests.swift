@@ -99,4 +99,25 @@ import Testing
       "requirements: {\(requirement)}")
     #expect(checked.assessment.requirements.map(\.status) == [status])
   }
+
+  @Test(arguments: [(0, 2), (1, 1), (2, 0), (3, nil)])
+  func `each lost node uses up one failure`(lost: Int, left: Int?) throws {
+    let assessment = try assess(nodes: "count: 5", etcd: "stacked")
+    let nodes = assessment.elements(of: .node)
+    #expect(
+      assessment.left(of: .controlPlane, among: nodes, afterFailing: Array(nodes.prefix(lost)))
+        == left)
+  }
+
+  /// Three of the five nodes have to fail.
+  @Test(arguments: [(2, 2, nil), (3, 2, 3), (5, 2, 3)])
+  func `some nodes alone may be unable to cause an outage`(count: Int, guaranteed: Int, cut: Int?)
+    throws
+  {
+    let assessment = try assess(nodes: "count: 5", etcd: "stacked")
+    let nodes = Array(assessment.elements(of: .node).prefix(count))
+    let figures = assessment.figures(of: .controlPlane, among: nodes)
+    #expect(figures?.guaranteed == guaranteed && figures?.weakestCut?.count == cut)
+    #expect(assessment.tolerance(among: nodes) == .exact(guaranteed))
+  }
 }
