@@ -120,4 +120,18 @@ import Testing
     #expect(fix?.safety == safety)
     fix?.result.findings(in: .quorum).expect("")
   }
+
+  /// If every name has two URLs, each member has two addresses. Otherwise the name was copied.
+  @Test(arguments: [
+    ("e1=https://10.7.1.1:2380,e1=https://10.7.1.2:2380,e3=https://10.7.1.3:2380", true),
+    (
+      "e1=https://10.7.1.1:2380,e1=https://10.8.1.1:2380,e3=https://10.7.1.3:2380,e3=https://10.8.1.3:2380",
+      false
+    ),
+  ])
+  func `a name may not stand for two hosts`(list: String, isReported: Bool) throws {
+    let unit = "[Service]\nExecStart=/usr/bin/etcd --name=e3 --initial-cluster=\(list)\n"
+    let found = try Checked(files: ["etcd.service": unit]).findings(in: .quorum)
+    #expect(found.text.contains("uses the name e1 twice") == isReported)
+  }
 }

@@ -102,4 +102,55 @@ import Testing
     )
     .filter { $0.rule == "etcd-servers-localhost-no-member" }.prefix(1).map(\.self).expect(findings)
   }
+
+  /// Checks the units of an API server and of its local member, which listens on one URL.
+  private func check(listener: String, apiServer flags: String) throws -> Checked {
+    let etcd = "etcd --name=e1 --listen-client-urls=\(listener) --advertise-client-urls=\(listener)"
+    return try Checked(files: [
+      "m1/etcd.service": "[Service]\nExecStart=/usr/bin/\(etcd)\n",
+      "m1/kube-apiserver.service": "[Service]\nExecStart=/usr/bin/kube-apiserver \(flags)\n",
+    ])
+  }
+
+  @Test(arguments: [
+    ("http://127.0.0.1:2379", "", ""), ("http://0.0.0.0:2379", "", ""),
+    ("http://10.7.1.1:2379", "error[etcd-servers-localhost-no-member]", "does not listen there"),
+  ])
+  func `the local member must listen on the loopback address`(
+    listener: String, findings: String, text: String
+  ) throws {
+    let checked = try check(listener: listener, apiServer: "--etcd-servers=http://127.0.0.1:2379")
+    checked.findings(in: .etcdEndpoints).filter { $0.rule.hasPrefix("etcd-servers") }.expect(
+      findings, text: text)
+  }
+
+  /// Without the right TLS files, the other scheme would fail too.
+  @Test(arguments: [
+    ("https", "--etcd-cafile=/ca.crt", "change the scheme to https://", true),
+    ("https", "", "use https://, and set --etcd-cafile", false),
+    ("http", "", "change the scheme to http://", true),
+    ("http", "--etcd-certfile=/a.crt --etcd-keyfile=/a.key", "configure e1 to serve https", false),
+  ])
+  func `a scheme is fixed only if the TLS flags fit it`(
+    served: String, flags: String, text: String, hasFix: Bool
+  ) throws {
+    let used = served == "http" ? "https" : "http"
+    let checked = try check(
+      listener: "\(served)://10.7.1.1:2379",
+      apiServer: "--etcd-servers=\(used)://10.7.1.1:2379 \(flags)")
+    let found = checked.findings(in: .etcdEndpoints)
+    found.expect(Self.wrongScheme, text: text)
+    #expect(found.flatMap(\.fixes).isEmpty != hasFix)
+  }
+
+  @Test(arguments: [
+    ("count: 3", true),
+    ("members: [{address: 10.7.1.1}, {address: 10.7.1.2}, {address: 10.7.1.3}]", false),
+  ])
+  func `a fix says if it made up an address`(members: String, isMadeUp: Bool) throws {
+    let found = try Checked(lists: ["1 2"], etcd: "etcd: {topology: external, \(members)}")
+      .findings(in: .etcdEndpoints)
+    #expect(
+      found.map { $0.fixRisk == "the input has no address for a missing member" } == [isMadeUp])
+  }
 }

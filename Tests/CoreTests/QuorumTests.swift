@@ -227,4 +227,16 @@ import Testing
     let text = name == "e1" ? "remove the old member" : "every unnamed member"
     try Checked(files: ["members.txt": list]).findings(in: .quorum).expect(findings, text: text)
   }
+
+  @Test(arguments: [
+    ("", "error", "losing either"),
+    ("seen: [members]", "warning", "whether there are more members"),
+  ])
+  func `two members are an error only if there are no others`(
+    basis: String, severity: String, text: String
+  ) throws {
+    let found = try Checked(basis, Self.nodes, ("vv" as Members).spec()).findings(in: .quorum)
+    found.expect("\(severity)[etcd-two-members]", text: text)
+    #expect(found.map(\.concernsTopology) == [basis.isEmpty])
+  }
 }

@@ -120,4 +120,23 @@ import Testing
     #expect(figures?.guaranteed == guaranteed && figures?.weakestCut?.count == cut)
     #expect(assessment.tolerance(among: nodes) == .exact(guaranteed))
   }
+
+  @Test(arguments: [
+    ("stacked", EtcdCluster.Placement.stacked), (external("count: 3"), .external),
+    ("unknown", .unknown),
+    (external("members: [{node: m1}, {node: m2}, {node: m3}]"), .stacked),
+    (external("members: [{node: m1}, {node: m2}, {name: witness}]"), .mixed),
+  ])
+  func `the members' machines decide where etcd runs`(
+    etcd: String, placement: EtcdCluster.Placement
+  ) throws {
+    let cluster = try assess(nodes: "nodes: [{name: m1}, {name: m2}, {name: m3}]", etcd: etcd)
+      .cluster
+    #expect(cluster.placement(of: cluster.etcd) == placement)
+  }
+
+  @Test func `etcd's own config does not show what else runs on its machines`() throws {
+    let cluster = try Checked(files: ["members.txt": ("vvv" as Members).memberList]).cluster
+    #expect(cluster.placement(of: cluster.etcd) == .unknown)
+  }
 }
