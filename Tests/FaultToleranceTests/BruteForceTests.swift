@@ -30,9 +30,11 @@ import Testing
         let found = assessment.singlePointsOfFailure(of: service)
         let works = assessment.status(of: service) == .works
         #expect(found.isComplete == works)
-        #expect(
-          found.certain.map(\.label) == (works ? singlePoints[index] : []),
-          "cluster \(round), \(service)")
+        let areFatal =
+          works
+          ? found.certain.map(\.label) == singlePoints[index]
+          : found.certain.allSatisfy { assessment.afterFailing([$0])[service] == .down }
+        #expect(areFatal, "cluster \(round), \(service)")
       }
     }
   }

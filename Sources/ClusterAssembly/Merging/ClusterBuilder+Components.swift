@@ -149,10 +149,10 @@ extension ClusterBuilder {
   }
 
   /// Returns whether no file says which API server a controller manager or a scheduler uses, and its node has
-  /// none. In a running cluster, such a node has more likely lost its API server.
+  /// none by its own list of components. Any other node may only lack that file, or have lost its API server.
   private func isAssumedToUseEndpoint(_ command: Command, _ apiServers: [APIServer]) -> Bool {
     guard let node = command.node, command.invocation.component.electsLeader,
-      !apiServers.isEmpty, !apiServers.contains(where: { $0.node == node })
+      !apiServers.isEmpty, machines.records[node].fact?.components.contains(.apiServer) == false
     else { return false }
 
     return !hasLiveOutput && statedPath(of: command.invocation.component) == nil

@@ -40,9 +40,10 @@ extension RemoteCommand {
     let lostFlags = lostWords.map(\.text.string).filter { $0.hasPrefix("--") }.map { flag in
       String(flag.prefix { $0 != "=" && !$0.isWhitespace })
     }
-    return lines.map { line in
+    // Only the first mark has the flags, so that comparing the marks of a long command stays cheap.
+    return lines.enumerated().map { index, line in
       TextMark(
-        kind: .scriptBreak(command: command.span, lostFlags: lostFlags),
+        kind: .scriptBreak(command: command.span, lostFlags: index == 0 ? lostFlags : []),
         span: line.lastCharacter(in: file), text: "", isInUnitOrManifest: false)
     }
   }

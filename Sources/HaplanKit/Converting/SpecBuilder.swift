@@ -26,6 +26,12 @@ package struct SpecBuilder {
     flags = ComponentFlags(cluster).pinningDefaults(of: cluster)
     policies = cluster.apiServers.map { server in
       if case .policy(let policy) = server.servers.source { return policy }
+      // A spec would assume other members for a running node that has lost its own.
+      if server.servers.source == .assumed, server.servers.members.isEmpty,
+        cluster.etcd.members.contains(where: { $0.node != nil })
+      {
+        return .local
+      }
       // Unless etcd is stacked, a spec assumes that every member is listed.
       if server.servers.source == .assumed, cluster.etcd.topology?.value != .stacked,
         server.servers.members.count == 1, cluster.etcd.members.count > 1
@@ -86,6 +92,15 @@ package struct SpecBuilder {
     spec.add("requirements", requirements)
     spec.add("assumptions", assumptions)
     return spec.value
+  }
+
+  /// Returns the route of a component's instances, unless a spec assumes it: the local API server if there
+  /// is one, or else the endpoint.
+  private func statedPath(of electors: [ControllerInstance]) -> ControllerInstance.Path? {
+    guard cluster.path(of: electors) == .local else { return cluster.path(of: electors) }
+
+    let lacksServer = electors.contains { $0.path == .local && cluster.server(of: $0) == nil }
+    return lacksServer ? .local : nil
   }
 
   /// The profile that the input's format implies, and that a spec has to state.
@@ -149,9 +164,7 @@ package struct SpecBuilder {
     for (key, component) in Component.sectionKeys {
       var settings = SpecMap()
       let electors = component == .scheduler ? cluster.schedulers : cluster.controllerManagers
-      if component.electsLeader, cluster.path(of: electors) == .endpoint {
-        settings.add("connectsTo", ControllerInstance.Path.endpoint.rawValue)
-      }
+      if component.electsLeader { settings.add("connectsTo", statedPath(of: electors)?.rawValue) }
       settings.add("flags", flags.commonFlags(component))
       map.add(key, settings.value)
     }

@@ -9,8 +9,8 @@ struct ConfiguredMember {
   let flagSet: Int
   /// The member's --name, which may be unknown.
   let name: Fact<String>
-  /// Whether a member list shows that the member has started. It then has data, and ignores its list.
-  let hasStarted: Bool
+  /// The cluster's member on this machine; `nil` if there is none, as before it joins.
+  let member: Member?
 
   init?(_ invocation: Invocation, _ view: ClusterView) {
     guard let (flag, set) = invocation.flag(InitialCluster.flag),
@@ -22,13 +22,15 @@ struct ConfiguredMember {
     flagSet = set
     // The default is `DefaultName` in etcd server/embed/config.go.
     name = invocation.text("name", default: "default")
-    hasStarted = view.cluster.etcd.members.contains { member in
-      // Only the member list of a running cluster has IDs.
-      guard member.id != nil, member.isStarted else { return false }
+    member = view.cluster.etcd.members.first { member in
       let machine = member.node.map { view.cluster.nodes[$0].name }
       return invocation.machine == machine ?? member.name
     }
   }
+
+  /// Whether a member list shows that the member has started. It then has data, and ignores its list. Only the
+  /// list of a running cluster has IDs.
+  var hasStarted: Bool { member?.id != nil && member?.isStarted == true }
 
   var state: Fact<String> { invocation.text("initial-cluster-state", default: "new") }
 

@@ -98,7 +98,8 @@ import Testing
     let result = try diff(from: unlabeled, to: labeled)
     #expect(result.status == status, "\(result.stdout)")
     #expect(result.stdout.contains("worse   single points") == (status == 1))
-    #expect(try diff(from: labeled, to: unlabeled).status == 1)
+    // A single node has no redundancy that the missing label could hide.
+    #expect(try diff(from: labeled, to: unlabeled).status == status)
   }
 
   @Test func `a single point of failure that loses its label is no improvement`() throws {

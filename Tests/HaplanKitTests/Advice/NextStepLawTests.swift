@@ -130,8 +130,12 @@ import Testing
     let verdicts = item.reading.describedClusters.map { Assessment($0).verdict }
     // Examples are checked only while no file describes a real cluster, which a declared one is.
     let hasOnlyExamples = before.item.reading.parts.allSatisfy { $0.authority <= .sample }
+    // So is a script for a single node, which a notice then names.
+    let setsScriptAside = item.reading.notices(isVerbose: true).contains {
+      $0.hasSuffix("[script]")
+    }
     if case .declare(_, let entry)? = before.summary.next.first, entry.others.isEmpty,
-      before.summary.next.count == 1, !hasOnlyExamples,
+      before.summary.next.count == 1, !hasOnlyExamples, !setsScriptAside,
       !others.allSatisfy({ verdicts.contains(Assessment($0).verdict) })
     {
       faults.append("another cluster changed")

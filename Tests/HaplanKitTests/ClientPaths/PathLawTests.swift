@@ -77,7 +77,11 @@ import Testing
     for (name, changed) in variants(of: files).sampled {
       let found = try warnings(changed)
       // With another VIP, the spec is no longer of the same design.
-      let alone = try warnings(changed.filter { $0.path != "cluster.yaml" }).subtracting(known)
+      var alone = try warnings(changed.filter { $0.path != "cluster.yaml" }).subtracting(known)
+      // The spec's endpoint shows that the listener has the wrong port, and not keepalived's probe.
+      if name == "listener port", found.contains("lb-out-of-reach") {
+        alone.remove("lb-health-check-refused")
+      }
       #expect(
         !found.isEmpty && (name == "VIP" || alone.isSubset(of: found)),
         "\(name): \(found), without the spec \(alone)")

@@ -56,6 +56,10 @@ import Testing
 
     let guesses = try #require(item.cluster).stated.guesses.map(\.value)
     #expect(guesses.contains(.noLocalAPIServer(nodes: ["d"])) == setting.isEmpty)
+
+    let text = String(decoding: Converting(item.reading).yaml, as: UTF8.self)
+    let converted = try LawCase("converted", spec: text)
+    #expect(try tolerance(of: .scheduling, against: .scheduler, in: converted) == expected)
   }
 
   private static let endpoints = (1...3).map { "http://10.7.0.\($0):2379" }.joined(separator: ",")

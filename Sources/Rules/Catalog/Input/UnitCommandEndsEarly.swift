@@ -53,8 +53,11 @@ struct UnitCommandEndsEarly: Rule {
   }
 
   private func scriptViolations(in view: ClusterView) -> [Violation] {
-    view.marks.filter { if case .scriptBreak = $0.kind { true } else { false } }
-      .uniqued(by: \.span).grouped(by: \.kind).compactMap { marks in
+    func brokenCommand(of mark: TextMark) -> Span? {
+      if case .scriptBreak(let command, _) = mark.kind { command } else { nil }
+    }
+    return view.marks.filter { brokenCommand(of: $0) != nil }
+      .uniqued(by: \.span).grouped(by: brokenCommand).compactMap { marks in
         guard case .scriptBreak(let command, let lostFlags) = marks[0].kind else { return nil }
         // `argument-refused` reports an escaped space that keeps a component from starting.
         let isRefused = view.marks.contains { mark in

@@ -121,10 +121,12 @@ struct EtcdInitialClusterMismatch: Rule {
 
     var violation = Violation(
       "\(fault) \(milderEffect ?? "will not start")", of: member.title, at: span)
-    if milderEffect == nil {
-      violation.failingInvocations = [member.invocation]
-    } else {
+    // The cluster loses nothing if a machine that is not yet a member fails to join it.
+    let isOutsider = member.member == nil && !member.bootstrapsNewCluster
+    if milderEffect != nil {
       violation.grade = Self.joiningMemberGrade
+    } else if !isOutsider {
+      violation.failingInvocations = [member.invocation]
     }
     return violation
   }
