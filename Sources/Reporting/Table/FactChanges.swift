@@ -160,6 +160,8 @@ struct FactChanges {
     // "0 of 3" means that no failure is tolerated.
     if old == "unknown" { return new == "down" || new?.hasPrefix("0 of ") == true }
     guard let new else { return true }
+    // More replicas may only mean that more of their files were found.
+    if key.subject.hasPrefix(TableFacts.replicas) { return Int(new) ?? 0 < Int(old) ?? 0 }
 
     let confirmsUpperBound = old == "at most \(new)"
     return !confirmsUpperBound

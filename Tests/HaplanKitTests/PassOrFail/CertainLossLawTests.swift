@@ -112,6 +112,14 @@ import Testing
     #expect(try read(backends: count).isWorse(than: read(backends: 3)) == isWorse)
   }
 
+  @Test(arguments: [(2, true), (4, false)])
+  func `a table with an unknown verdict is stale if replicas are gone`(count: Int, isStale: Bool)
+    throws
+  {
+    let head = try Design(nodes: "count: \(count)").read()
+    #expect(try areTablesStale(of: Design().read(), after: head) == [isStale, isStale])
+  }
+
   @Test func `a table stays current if a supplied fact reveals an old weakness`() throws {
     let nodes = "nodes: [{name: a, address: 10.7.0.1}, {name: b, address: 10.7.0.2}]"
     let base = try Design(nodes: nodes, balancers: nil).read()
