@@ -138,7 +138,7 @@ import Testing
 
   @Test func `every rule finds the same in a collected file as on disk`() throws {
     var rules: Set<String> = []
-    for about in Catalog.rules.map({ $0.about }).sampled {
+    for about in Catalog.rules.map({ $0.about }) {
       if Sample.hasEnough(rules.count) { break }
       for example in about.examples where example.verdict == .bad {
         let all = example.beside.merging([example.fileName: example.text]) { $1 }
