@@ -75,8 +75,8 @@ import Testing
 
   @Test(arguments: [true, false])
   func `a single point of failure says if it rests on a guess`(isGuessed: Bool) throws {
-    let text =
-      isGuessed ? spec(zones: "a: 2, b: 2, c: 1", backends: 2, survive: "") : statedSpec(survive: "")
+    let guessed = spec(zones: "a: 2, b: 2, c: 1", backends: 2, survive: "")
+    let text = isGuessed ? guessed : statedSpec(survive: "")
     let findings = try LawCase("guess", spec: text).check.findings
     let finding = try #require(findings.first { $0.rule == "single-point-of-failure" })
     #expect(finding.notes.contains { $0.contains("which machine is which") } == isGuessed)
