@@ -7,8 +7,10 @@ import Testing
 @Suite struct ToleranceTests {
   private static let cloud = "[{name: front, kind: cloud}]"
 
-  private func assess(nodes: String, etcd: String, balancers: String = cloud) throws -> Assessment {
-    try Checked("controlPlane: {\(nodes)}", "etcd: \(etcd)", "loadBalancers: \(balancers)")
+  private func assess(nodes: String, etcd: String, loadBalancers: String = cloud) throws
+    -> Assessment
+  {
+    try Checked("controlPlane: {\(nodes)}", "etcd: \(etcd)", "loadBalancers: \(loadBalancers)")
       .assessment
   }
 
@@ -16,7 +18,7 @@ import Testing
 
   /// `guaranteed` machines can always be lost, and `bestCase` machines if they are the right ones.
   private static let machines:
-    [(nodes: Int, etcd: String, balancers: String, guaranteed: Int, bestCase: Int)] = [
+    [(nodes: Int, etcd: String, loadBalancers: String, guaranteed: Int, bestCase: Int)] = [
       (1, "stacked", cloud, 0, 0), (2, "stacked", cloud, 0, 0), (3, "stacked", cloud, 1, 1),
       (4, "stacked", cloud, 1, 1), (5, "stacked", cloud, 2, 2),
       (1, external("count: 3"), cloud, 0, 1), (2, external("count: 3"), cloud, 1, 2),
@@ -28,9 +30,9 @@ import Testing
 
   @Test(arguments: machines)
   func `the weakest tier decides how many machines can be lost`(
-    nodes: Int, etcd: String, balancers: String, guaranteed: Int, bestCase: Int
+    nodes: Int, etcd: String, loadBalancers: String, guaranteed: Int, bestCase: Int
   ) throws {
-    let assessment = try assess(nodes: "count: \(nodes)", etcd: etcd, balancers: balancers)
+    let assessment = try assess(nodes: "count: \(nodes)", etcd: etcd, loadBalancers: loadBalancers)
     let row = assessment.tolerance(of: .controlPlane, against: .machine)
     #expect(row?.tolerance == .exact(guaranteed))
     #expect(row?.figures?.bestCase == bestCase)
@@ -66,10 +68,10 @@ import Testing
     ("nodes: [{name: m1, domains: {zone: a}}, {name: m2}, {name: m3}]", cloud, .atMost(1)),
   ])
   func `a machine without a zone makes the figure a bound if it could lower it`(
-    nodes: String, balancers: String, tolerance: FailureTolerance
+    nodes: String, loadBalancers: String, tolerance: FailureTolerance
   ) throws {
     let etcd = Self.external("zones: {a: 1, b: 1, c: 1}")
-    let assessment = try assess(nodes: nodes, etcd: etcd, balancers: balancers)
+    let assessment = try assess(nodes: nodes, etcd: etcd, loadBalancers: loadBalancers)
     #expect(assessment.tolerance(against: .domain("zone")) == tolerance)
     #expect(assessment.standing == (tolerance == .exact(1) ? .sound : .open))
   }

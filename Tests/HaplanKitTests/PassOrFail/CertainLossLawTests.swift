@@ -12,12 +12,12 @@ import Testing
   struct Design: Sendable, CustomTestStringConvertible {
     var nodes = "count: 3"
     var etcd = "external"
-    var balancers: String? = "count: 2, vip: 10.7.0.9"
+    var loadBalancers: String? = "count: 2, vip: 10.7.0.9"
 
-    var testDescription: String { "\(nodes) | \(etcd) | \(balancers ?? "no load balancer")" }
+    var testDescription: String { "\(nodes) | \(etcd) | \(loadBalancers ?? "no load balancer")" }
 
     func read() throws -> LawCase {
-      let front = balancers.map { "loadBalancers: {\($0)}\n" } ?? ""
+      let front = loadBalancers.map { "loadBalancers: {\($0)}\n" } ?? ""
       return try LawCase(
         testDescription, spec: "name: shop\ncontrolPlane: {\(nodes)}\netcd: \(etcd)\n\(front)")
     }
@@ -26,9 +26,9 @@ import Testing
   private static let nodes = [
     "count: 1", "count: 2", "count: 3", "zones: {a: 1, b: 1, c: 1}", "zones: {a: 3}",
   ]
-  private static let balancers = [nil, "count: 1, vip: 10.7.0.9", "count: 2, vip: 10.7.0.9"]
+  private static let loadBalancers = [nil, "count: 1, vip: 10.7.0.9", "count: 2, vip: 10.7.0.9"]
   private static let designs = nodes.flatMap { nodes in
-    balancers.map { Design(nodes: nodes, balancers: $0) }
+    loadBalancers.map { Design(nodes: nodes, loadBalancers: $0) }
   }
 
   private func isFatal(_ item: LawCase) throws -> Bool {
@@ -50,7 +50,7 @@ import Testing
     for base in try items.filter({ try !isFatal($0.item) }) {
       for head in try items.filter({ try isFatal($0.item) }) {
         let statesSameFacts =
-          (base.design.balancers == nil) == (head.design.balancers == nil)
+          (base.design.loadBalancers == nil) == (head.design.loadBalancers == nil)
           && base.design.nodes.hasPrefix("zones") == head.design.nodes.hasPrefix("zones")
         guard statesSameFacts, !Sample.hasEnough(count / 3) else { continue }
 
@@ -74,7 +74,7 @@ import Testing
 
   @Test(arguments: [
     // The change supplies the size of etcd, or the zone of the only node.
-    (Design(balancers: "count: 1"), Design(etcd: counted, balancers: "count: 1"), false),
+    (Design(loadBalancers: "count: 1"), Design(etcd: counted, loadBalancers: "count: 1"), false),
     (Design(nodes: "count: 1"), Design(nodes: "zones: {a: 1}"), false),
     // It removes a spare node, or the weakness itself.
     (Design(), Design(nodes: "count: 2"), false),
@@ -122,8 +122,8 @@ import Testing
 
   @Test func `a table stays current if a supplied fact reveals an old weakness`() throws {
     let nodes = "nodes: [{name: a, address: 10.7.0.1}, {name: b, address: 10.7.0.2}]"
-    let base = try Design(nodes: nodes, balancers: nil).read()
-    let head = try Design(nodes: nodes + ", endpoint: '10.7.0.1:6443'", balancers: nil).read()
+    let base = try Design(nodes: nodes, loadBalancers: nil).read()
+    let head = try Design(nodes: nodes + ", endpoint: '10.7.0.1:6443'", loadBalancers: nil).read()
     #expect(try isFatal(head))
     #expect(areTablesStale(of: base, after: head) == [false, false])
   }
