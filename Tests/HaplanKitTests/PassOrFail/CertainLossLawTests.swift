@@ -79,6 +79,8 @@ import Testing
     // It removes a spare node, or the weakness itself.
     (Design(), Design(nodes: "count: 2"), false),
     (Design(nodes: "count: 1"), Design(), false),
+    // It moves every node into one zone.
+    (Design(nodes: "zones: {a: 1, b: 1, c: 1}"), Design(nodes: "zones: {a: 3}"), true),
     // It supplies a fact, but also removes nodes.
     (Design(), Design(nodes: "count: 1", etcd: counted), true),
   ])
