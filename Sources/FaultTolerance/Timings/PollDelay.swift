@@ -9,8 +9,7 @@ enum PollDelay {
 
   /// Returns the mean of the shortest delay among the standbys.
   static func meanOfLeast(of standbys: Int) -> Double {
-    guard standbys > 0 else { return .infinity }
-    return survivalSamples.reduce(0.0) { total, point in
+    survivalSamples.reduce(0.0) { total, point in
       total + point.weight * (0..<standbys).reduce(1.0) { power, _ in power * point.beyond }
     }
   }
@@ -32,10 +31,9 @@ enum PollDelay {
     }
   }()
 
-  /// Returns the density of the residual poll interval: P(poll > x) / mean.
+  /// Returns the density of the residual poll interval between 0 and `maxInterval`: P(poll > x) / mean.
   private static func density(_ time: Double) -> Double {
-    if time < 0 || time > maxInterval { return 0 }
-    return (time <= 1 ? 1 : (maxInterval - time) / 1.2) / mean
+    (time <= 1 ? 1 : (maxInterval - time) / 1.2) / mean
   }
 
   private static func distribution(_ time: Double) -> Double {
@@ -52,7 +50,7 @@ enum PollDelay {
     let inner = [1, sum - 1, sum - maxInterval, sum].filter { $0 > 0 && $0 < maxInterval }.sorted()
     let breaks = [0] + inner + [maxInterval]
     var total = 0.0
-    for (start, end) in zip(breaks, breaks.dropFirst()) where end > start {
+    for (start, end) in zip(breaks, breaks.dropFirst()) {
       let middle = (start + end) / 2
       let pieces = [(start, 1.0), (middle, 4.0), (end, 1.0)]
       // The density is discontinuous only at the ends of its support, which are also breaks.

@@ -89,7 +89,6 @@ struct InitialClusterComparison {
         flagSet: member.flagSet, name: InitialCluster.flag, value: text)
       if !changes.contains(change) { changes.append(change) }
     }
-    guard !changes.isEmpty else { return nil }
     return Fix(
       "list each member's own name and peer URL in --initial-cluster", safety: .safe, changes)
   }

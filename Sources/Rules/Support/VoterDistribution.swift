@@ -18,7 +18,7 @@ struct VoterDistribution {
     for member in etcd.voters {
       let places = cluster.places(member.domains, on: member.node)
       if !places.contains(where: { $0.level == level }) { unnamed += 1 }
-      for place in places.count > 1 ? places.uniqued(by: { [$0.level] + $0.names }) : places
+      for place in places.uniqued(by: { [$0.level] + $0.names })
       where place.level == level && place.names.count == 1 {
         if let index = voters.firstIndex(where: { $0.domain == place.names[0] }) {
           voters[index].count += 1

@@ -34,8 +34,6 @@ struct EtcdServersDiffer: Rule {
 
   /// Reports the first API server whose --etcd-servers has other members than the first list.
   func violations(in view: ClusterView) -> [Violation] {
-    guard view.serversWithStatedLists.count > 1 else { return [] }
-
     // A list without any member has a finding of its own.
     let servers = view.serversWithStatedLists.filter {
       !staysOnOwnNode($0, view.cluster) && !$0.servers.hasUnresolvedHost

@@ -72,8 +72,8 @@ struct EtcdServersSchemeMismatch: Rule {
 
     // Only one scheme can work in a list that has both. Assume that http is the wrong one.
     let httpEndpoints = endpoints.filter { $0.url.scheme == "http" }.map(\.endpoint)
-    let hasBothSchemes = !httpEndpoints.isEmpty && httpEndpoints.count < endpoints.count
-    guard hasBothSchemes else { return [] }
+    let hasHTTPSEndpoint = httpEndpoints.count < endpoints.count
+    guard hasHTTPSEndpoint else { return [] }
     return httpEndpoints.filter { view.answer(to: $0) != .served }.map {
       (endpoint: $0, expected: nil)
     }

@@ -52,8 +52,6 @@ struct LeaderElectDurationsDiffer: Rule {
         && (election.lease.value ?? 0) > 0
     }
     let leases = replicas.map { view.election(of: $0.invocation).lease }
-    guard leases.contains(where: { $0.value != leases[0].value }) else { return nil }
-
     let flags = zip(replicas, leases).map { replica, lease in
       ReplicaFlag(
         name: replica.name, invocation: replica.invocation, flag: Self.flag,

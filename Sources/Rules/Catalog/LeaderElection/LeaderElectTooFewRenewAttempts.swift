@@ -34,7 +34,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
   private func violation(of elector: ElectingComponent) -> Violation? {
     // The defaults allow five attempts: a renew deadline of 10s with a retry period of 2s.
     guard let renewDeadline = elector.election.renewDeadline.value,
-      let retryPeriod = elector.election.retryPeriod.value, renewDeadline > 0, retryPeriod > 0,
+      let retryPeriod = elector.election.retryPeriod.value, renewDeadline > 0,
       renewDeadline < retryPeriod.saturatingMultiply(5)
     else { return nil }
 
