@@ -10,29 +10,8 @@ import Testing
   private static let warning = "warning[etcd-initial-cluster-mismatch]"
   private static let wrongState = "error[etcd-bootstrap-state-wrong]"
 
-  private static func list(_ numbers: Int...) -> String {
-    "initial-cluster=" + numbers.map { "e\($0)=https://10.7.1.\($0):2380" }.joined(separator: ",")
-  }
-
-  private static func peerURL(_ number: Int) -> String {
-    "initial-advertise-peer-urls=https://10.7.1.\(number):2380"
-  }
-
-  /// Checks three sound members, with flags such as `name=other` in place of those of the same name.
   private func check(changing changes: [Int: String], running: Members? = nil) throws -> Checked {
-    var files: [String: String] = [:]
-    for number in 1...3 {
-      let own = changes[number, default: ""].split(separator: " ").map(String.init)
-      let sound = [
-        "name=e\(number)", Self.list(1, 2, 3), "initial-cluster-state=new", Self.peerURL(number),
-        "advertise-client-urls=https://10.7.1.\(number):2379",
-      ]
-      let kept = sound.filter { flag in
-        !own.contains { $0.hasPrefix(flag.prefix { $0 != "=" } + "=") }
-      }
-      let arguments = (kept + own).map { " --\($0)" }.joined()
-      files["e\(number)/etcd.service"] = "[Service]\nExecStart=/usr/bin/etcd\(arguments)\n"
-    }
+    var files = Unit.etcdFiles(changing: changes)
     files["members.txt"] = running?.memberList
     return try Checked(files: files)
   }
@@ -51,12 +30,13 @@ import Testing
       0
     ),
     ("name=other \(joining)", error, "so etcd will not start", 0),
-    (peerURL(9), error, "differs from --initial-cluster, so it will not start", 0),
-    ("\(peerURL(9)) \(joining)", warning, "so it cannot join or be reached", 1),
+    (Unit.peerURL(9), error, "differs from --initial-cluster, so it will not start", 0),
+    ("\(Unit.peerURL(9)) \(joining)", warning, "so it cannot join or be reached", 1),
     // A host name may resolve to the listed address.
     ("initial-advertise-peer-urls=https://e3.test:2380", "", "", 1),
     ("initial-cluster-state=fresh", wrongState, "invalid value `fresh`", 0),
     ("discovery-srv=shop.test", wrongState, "are mutually exclusive", 0),
+    ("discovery-srv=", "", "", 1),
   ])
   func `a member that will not start counts as down`(
     flags: String, findings: String, text: String, left: Int
@@ -72,21 +52,27 @@ import Testing
   }
 
   @Test func `a member that has started ignores its list`() throws {
-    let checked = try check(changing: [3: Self.list(1, 2)], running: "vvv")
+    let checked = try check(changing: [3: Unit.list(1, 2)], running: "vvv")
     checked.findings(in: .quorum).expect(Self.warning, text: "will not start if it loses its data")
     #expect(tolerance(of: checked) == 1)
   }
 
   @Test(arguments: [
-    ([3: list(3, 2, 1)], "", ""),
-    ([3: list(2, 3)], error, "missing from this list: e1"),
-    ([1: list(1, 2, 3, 4)], error, "only in this list: e4"),
-    ([3: list(1, 2, 3).replacing("1.1:", with: "1.9:")], error, "URLs differ: e1"),
+    ([3: Unit.list(3, 2, 1)], "", ""),
+    ([3: Unit.list(2, 3)], error, "missing from this list: e1\nthe other list"),
+    ([1: Unit.list(1, 2, 3, 4)], error, "only in this list: e4"),
+    (
+      [3: Unit.list(1, 2, 3).replacing("1.1:", with: "1.9:")], error,
+      "members\nURLs differ: e1\nthe other list"
+    ),
     ([3: "initial-cluster-token=other"], error, "cluster token is `other` on e3"),
     // A cluster may grow from one member, but only if the others join it.
-    ([1: list(1), 2: "\(list(1, 2)) \(joining)", 3: joining], "", ""),
-    ([1: list(1)], warning, "e2 and e3 start a new etcd cluster, but e1 lists only itself"),
-    ([1: list(1), 2: joining], warning, "e3 starts a new etcd cluster"),
+    ([1: Unit.list(1), 2: "\(Unit.list(1, 2)) \(joining)", 3: joining], "", ""),
+    ([1: Unit.list(1)], warning, "e2 and e3 start a new etcd cluster, but e1 lists only itself"),
+    ([1: Unit.list(1), 2: joining], warning, "e3 starts a new etcd cluster"),
+    ([1: Unit.list(1), 2: Unit.list(1, 2), 3: joining], warning, "e2 starts a new etcd cluster"),
+    // These two do not list the first member, so they form a cluster of their own.
+    ([1: Unit.list(1), 2: Unit.list(2, 3), 3: Unit.list(2, 3)], "", ""),
   ])
   func `the members of a new cluster must agree`(
     changes: [Int: String], findings: String, text: String
@@ -95,24 +81,31 @@ import Testing
   }
 
   @Test func `members with data need not have joined the first`() throws {
-    try check(changing: [1: Self.list(1)], running: "vvv").findings(in: .quorum).expect("")
+    try check(changing: [1: Unit.list(1)], running: "vvv").findings(in: .quorum).expect("")
   }
 
-  @Test(arguments: [(list(1, 2, 3), false), (list(2, 3), true)])
-  func `a member that waits to join must list the existing ones`(list: String, isReported: Bool)
-    throws
-  {
-    let checked = try check(changing: [3: "\(list) \(Self.joining)"], running: "vvu")
+  @Test(arguments: [
+    ("\(Unit.list(2, 3)) \(joining)", "vvu" as Members?, true), (joining, "vvu", false),
+    // The member has joined already, it does not join, or no member list shows that it waits.
+    ("\(Unit.list(2, 3)) \(joining)", "vvv", false), (Unit.list(2, 3), "vvu", false),
+    ("\(Unit.list(2, 3)) \(joining)", nil, false),
+  ])
+  func `a member that waits to join must list the existing ones`(
+    flags: String, running: Members?, isReported: Bool
+  ) throws {
+    let checked = try check(changing: [3: flags], running: running)
     #expect(checked.findings(in: .quorum).text.contains("omits existing member e1") == isReported)
   }
 
   /// A fix is offered only if the other members show the intended value.
   @Test(arguments: [
     ([3: "initial-cluster-state=New"], Fix.Safety.safe), ([3: "initial-cluster-state=fresh"], nil),
-    ([3: "name=e2"], .safe), ([3: peerURL(2)], .safe), ([3: peerURL(9)], nil),
-    ([3: list(2, 3)], .safe), ([1: list(1, 2, 3, 4)], nil),
+    ([3: "name=e2"], .safe), ([3: Unit.peerURL(2)], .safe), ([3: Unit.peerURL(9)], nil),
+    ([3: Unit.list(2, 3)], .safe), ([1: Unit.list(1, 2, 3, 4)], nil),
+    // A member that joins may already be registered under its name.
+    ([3: "name=e2 \(joining)"], nil),
     // These two have a quorum under their list, which a fix must not break up.
-    ([2: list(2, 3), 3: list(2, 3)], nil),
+    ([2: Unit.list(2, 3), 3: Unit.list(2, 3)], nil),
   ])
   func `a fix restores the intended flags`(changes: [Int: String], safety: Fix.Safety?) throws {
     let checked = try check(changing: changes)
@@ -130,8 +123,63 @@ import Testing
     ),
   ])
   func `a name may not stand for two hosts`(list: String, isReported: Bool) throws {
-    let unit = "[Service]\nExecStart=/usr/bin/etcd --name=e3 --initial-cluster=\(list)\n"
+    let unit = Unit.text("etcd", "--name=e3 --initial-cluster=\(list)")
     let found = try Checked(files: ["etcd.service": unit]).findings(in: .quorum)
     #expect(found.text.contains("uses the name e1 twice") == isReported)
+  }
+
+  @Test(
+    arguments: [
+      ("discovery=https://discovery.test/1", true), ("discovery-endpoints=https://d.test", true),
+      ("discovery-srv=shop.test", false),
+    ], ["new", "existing"])
+  func `only DNS discovery can join an existing cluster`(
+    row: (flag: String, isForNewClusters: Bool), state: String
+  ) throws {
+    let unit = Unit.text("etcd", "--name=e1 --\(row.flag) --initial-cluster-state=\(state)")
+    let isRejected = row.isForNewClusters && state == "existing"
+    try Checked(files: ["etcd.service": unit]).findings(of: "etcd-bootstrap-state-wrong")
+      .expect(isRejected ? Self.wrongState : "", text: isRejected ? "cannot be used to join" : "")
+  }
+
+  @Test(arguments: [("--name=other", "other", 1), ("", "e1=https://10.7.1.1:2380", 0)])
+  func `a missing entry is reported at the name, or else at the list`(
+    name: String, source: String, relatedCount: Int
+  ) throws {
+    let checked = try Checked(files: [
+      "etcd.service": Unit.text("etcd", "\(name) --\(Unit.list(1))")
+    ])
+    let found = checked.findings(of: "etcd-initial-cluster-mismatch")
+    #expect(found.map(checked.source) == [source])
+    #expect(found.map(\.related.count) == [relatedCount])
+  }
+
+  /// A host name may resolve to the advertised address, and another rule reports a URL without a port.
+  @Test(arguments: [
+    ("https://10.7.1.9:2380", error), ("https://e1.test:2380", ""), ("https://10.7.1.9", ""),
+  ])
+  func `only valid URLs with IP addresses are compared`(listed: String, findings: String) throws {
+    let unit = Unit.text("etcd", "--name=e1 --\(Unit.peerURL(1)) --initial-cluster=e1=\(listed)")
+    try Checked(files: ["etcd.service": unit]).findings(of: "etcd-initial-cluster-mismatch")
+      .expect(findings)
+  }
+
+  @Test func `a machine that fails to join takes nothing from the cluster`() throws {
+    var files = Unit.etcdFiles()
+    files["members.txt"] = ("vvv" as Members).memberList
+    files["e4/etcd.service"] = Unit.text(
+      "etcd", "--name=e4 --\(Unit.list(1, 2, 3)) --\(Self.joining) --\(Unit.peerURL(4))")
+
+    let checked = try Checked(files: files)
+    let outsider = try #require(checked.cluster.invocations(of: .etcd).first { $0.machine == "e4" })
+    checked.findings(of: "etcd-initial-cluster-mismatch").expect(Self.error, text: "e4 is not in")
+    #expect(checked.cluster.starts(outsider))
+    #expect(tolerance(of: checked) == 1)
+  }
+
+  @Test(arguments: [("false", [Fix.Safety.unsafe]), ("0", [.unsafe]), ("true", [])])
+  func `etcd should reject a change that loses quorum`(value: String, fixes: [Fix.Safety]) throws {
+    let found = try check(changing: [3: "strict-reconfig-check=\(value)"]).findings(in: .quorum)
+    #expect(found.flatMap(\.fixes).map(\.safety) == fixes)
   }
 }

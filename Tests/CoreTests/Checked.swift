@@ -16,13 +16,18 @@ struct Checked {
   private let report: CheckReport
   private let profile: Profile
 
-  init(files: [String: String], profile: Profile = .standard) throws {
+  /// Checks the files as one cluster. `adjust` sets any other options of the command line.
+  init(
+    files: [String: String], profile: Profile = .standard,
+    adjust: (inout Options) -> Void = { _ in }
+  ) throws {
     let directory = try TemporaryDirectory(files: files)
     var options = Options()
     options.paths = files.keys.sorted().map { directory.file($0).path }
     options.merges = files.count > 1
     options.profile = profile
     options.jobs = 1
+    adjust(&options)
 
     let reading = withExtendedLifetime(directory) { Reading.read(options) }
     try #require(reading.problems.map(\.problem.message) == [], "\(files)")
@@ -42,6 +47,13 @@ struct Checked {
 
   func findings(in categories: Rules.Category...) -> [Finding] {
     report.findings.filter { categories.contains($0.category) }
+  }
+
+  func findings(of rule: String) -> [Finding] { report.findings.filter { $0.rule == rule } }
+
+  /// Returns the text of the input at which a finding points.
+  func source(of finding: Finding) -> String? {
+    report.files.file(finding.span.file)?.text(finding.span)
   }
 
   /// Returns the result after a finding's first fix, and how safe that is; `nil` if it has no fix.
@@ -66,18 +78,18 @@ extension [Finding] {
     map { "\($0.severity.rawValue)[\($0.rule)]" }.sorted().joined(separator: " ")
   }
 
-  /// Expects this summary, and that a message, label, note, help or fix has the text.
+  /// Expects this summary, and that the findings have the text.
   func expect(_ expected: String, text: String = "", at location: SourceLocation = #_sourceLocation)
   {
     #expect(summary == expected, sourceLocation: location)
     #expect(text.isEmpty || self.text.contains(text), "\(self.text)", sourceLocation: location)
   }
 
-  /// The messages, labels, notes, help and fixes of the findings.
+  /// The message, label, help, notes, related labels and fix titles of each finding, one on each line.
   var text: String {
-    flatMap {
-      [$0.message, $0.label, $0.help].compactMap(\.self) + $0.notes + $0.fixes.map(\.title)
-    }.joined(
-      separator: "\n")
+    flatMap { finding in
+      [finding.message, finding.label, finding.help].compactMap(\.self) + finding.notes
+        + finding.related.map(\.message) + finding.fixes.map(\.title)
+    }.joined(separator: "\n")
   }
 }

@@ -15,9 +15,20 @@ import Testing
     members.replacing("https://10.7.1.3:2379", with: url)
   }
 
+  /// Returns three members, of which the last has a peer URL.
+  private static func members(peer url: String) -> String {
+    members.replacing("name: e3,", with: "name: e3, peerURL: '\(url)',")
+  }
+
   @Test(arguments: [
-    ("1 2 3:2380", members, wrongPort, "is etcd's peer port", "safe: 1 2 3"),
-    ("1 2 3:2397", members, wrongPort, "2397 is not the client port", "safe: 1 2 3"),
+    (
+      "1 2 3:2380", members, wrongPort, "is etcd's peer port, not its client port\npeer port",
+      "safe: 1 2 3"
+    ),
+    (
+      "1 2 3:2397", members, wrongPort,
+      "2397 is not the client port of this etcd member\nwrong port", "safe: 1 2 3"
+    ),
     ("1 2 3:12379", members(last: "https://10.7.1.3:12379"), "", "", "none"),
     ("1 2 3:2380", members(last: "https://10.7.1.3:2380"), "", "", "none"),
     (
@@ -26,8 +37,25 @@ import Testing
     ),
     // The other members use the listed port, so the member's own is the likelier typo.
     ("1 2 3", members(last: "https://10.7.1.3:2397"), wrongPort, "port 2397 is a typo", "none"),
+    (
+      "1 2", ("vv" as Members).spec().replacing("1.2:2379", with: "1.2:2397"), wrongPort,
+      "use client port 2397", "safe: 1 2:2397"
+    ),
+    (
+      "1:2380 2:2380 3:2380",
+      members.replacing(":2379", with: ":2380").replacing("1.3:2380", with: "1.3:2379"), wrongPort,
+      "use client port 2379", "safe: 1:2380 2:2380 3"
+    ),
+    // A member may have its peers on another port, and share its host with a second member.
+    (
+      "1 2 3:7001", members(peer: "https://10.7.1.3:7001"), wrongPort, "use client port 2379",
+      "safe: 1 2 3"
+    ),
+    ("1 2 3", members(peer: "https://10.7.1.3:2379"), "", "", "none"),
+    ("1 2 2:12379", members(last: "https://10.7.1.2:12379"), "", "", "none"),
 
     ("1 2 http:3", members, wrongScheme, "uses http, but e3 serves https", "safe: 1 2 3"),
+    ("1 2 http:3", members, wrongScheme, "e3's client URL", "safe: 1 2 3"),
     ("http:1 http:2 3", members, wrongScheme, "uses http, but e1 serves https", "safe: 1 2 3"),
     (
       "1 2 3", members(last: "http://10.7.1.3:2379"), wrongScheme, "e3 serves http",
@@ -35,6 +63,7 @@ import Testing
     ),
     ("1 2 http:3", "etcd: external", wrongScheme, "only one scheme can work", "none"),
     ("http:1 http:2 http:3", "etcd: external", "", "", "none"),
+    ("http:1 unix://etcd.sock:0", "etcd: external", "", "", "none"),
   ])
   func `an endpoint needs the member's port and scheme`(
     list: String, etcd: String, findings: String, text: String, fix: String
@@ -49,17 +78,30 @@ import Testing
   @Test(arguments: [
     // These names cannot be matched to addresses, so only their number counts.
     ("a.test b.test c.test", members, "", ""),
-    ("a.test b.test", members, incomplete, "only 2 endpoints are listed for 3 etcd members"),
+    (
+      "a.test b.test", members, incomplete,
+      "only 2 endpoints are listed for 3 etcd members, so the API server cannot fail over to the rest\nmissing 1 member"
+    ),
     ("a.test", members, "", ""),
+    ("a.test b.test c.test d.test", members, "", ""),
 
     // These members have names, so another one is a typo or an alias.
     ("db1 db2 db3", named, "", ""),
     ("db1 db2 bd3", named, incomplete, "if bd3 is a DNS alias"),
     ("db1 bd2", named, incomplete, "cannot fail over to the rest"),
     ("db1 db2 db3 db9", named, "warning[etcd-servers-unknown-endpoint]", "if db9 is a DNS alias"),
+    (
+      "db1 db2 db3 bd4", named.replacing("db3", with: "db3, {name: db4, learner: true}"),
+      "warning[etcd-servers-unknown-endpoint]", "replace bd4 with db4"
+    ),
 
     // These are only counted, so only a surplus shows.
     ("1 2 3", "etcd: {topology: external, count: 3}", "", ""),
+    ("1 2 3 3:12379", "etcd: {topology: external, count: 3}", "", ""),
+    (
+      "1 2", "etcd: {topology: external, count: 1}", "warning[etcd-servers-unknown-endpoint]",
+      "2 hosts for 1"
+    ),
     (
       "1 2 3 4", "etcd: {topology: external, count: 3}", "warning[etcd-servers-unknown-endpoint]",
       "4 hosts for 3"
@@ -105,10 +147,10 @@ import Testing
 
   /// Checks the units of an API server and of its local member, which listens on one URL.
   private func check(listener: String, apiServer flags: String) throws -> Checked {
-    let etcd = "etcd --name=e1 --listen-client-urls=\(listener) --advertise-client-urls=\(listener)"
+    let etcd = "--name=e1 --listen-client-urls=\(listener) --advertise-client-urls=\(listener)"
     return try Checked(files: [
-      "m1/etcd.service": "[Service]\nExecStart=/usr/bin/\(etcd)\n",
-      "m1/kube-apiserver.service": "[Service]\nExecStart=/usr/bin/kube-apiserver \(flags)\n",
+      "m1/etcd.service": Unit.text("etcd", etcd),
+      "m1/kube-apiserver.service": Unit.text("kube-apiserver", flags),
     ])
   }
 
@@ -152,5 +194,77 @@ import Testing
       .findings(in: .etcdEndpoints)
     #expect(
       found.map { $0.fixRisk == "the input has no address for a missing member" } == [isMadeUp])
+  }
+
+  /// Checks the unit of an API server, and a member list of three members.
+  private func check(apiServer flags: String, beside: [String: String] = [:]) throws -> Checked {
+    var files = beside
+    files["members.txt"] = ("vvv" as Members).memberList
+    files["e1/kube-apiserver.service"] = Unit.text("kube-apiserver", flags)
+    return try Checked(files: files)
+  }
+
+  private static let allURLs = (1...3).map { "https://10.7.1.\($0):2379" }.joined(separator: ",")
+
+  /// A member list shows the client URLs that a member had when it last started.
+  @Test(arguments: [
+    ("10.8.1.1:2379", ""), ("10.8.1.2:2379", "warning[etcd-servers-unknown-endpoint]"),
+  ])
+  func `an endpoint that a member advertises is not unknown`(advertised: String, findings: String)
+    throws
+  {
+    let member = Unit.text("etcd", "--name=e1 --advertise-client-urls=https://\(advertised)")
+    try check(
+      apiServer: "--etcd-servers=\(Self.allURLs),https://10.8.1.1:2379",
+      beside: ["e1/etcd.service": member]
+    ).findings(of: "etcd-servers-unknown-endpoint").expect(findings)
+  }
+
+  /// The TLS files may be among the options that haplan cannot read.
+  @Test(arguments: [
+    ("", false), ("$OPTIONS", true), ("--etcd-cafile=/ca.crt --etcd-certfile=/a.crt", true),
+  ])
+  func `https needs a CA file`(flags: String, hasFix: Bool) throws {
+    let list = Self.allURLs.replacing("https", with: "http")
+    let found = try check(apiServer: "--etcd-servers=\(list) \(flags)").findings(in: .etcdEndpoints)
+    found.expect(Self.wrongScheme)
+    #expect(found.flatMap(\.fixes).isEmpty != hasFix)
+  }
+
+  @Test(arguments: [
+    ("caFile: /ca.crt, certFile: /a.crt, keyFile: /a.key", "", wrongScheme), ("caFile: ''", "", ""),
+    // kubeadm validates only its own fields.
+    ("caFile: ''", "{name: etcd-cafile, value: /ca.crt}", ""),
+    ("caFile: /ca.crt", "{name: etcd-servers, value: 'http://10.7.1.1:2379'}", ""),
+  ])
+  func `kubeadm rejects http endpoints with TLS files`(
+    fields: String, argument: String, findings: String
+  ) throws {
+    let config = """
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      etcd: {external: {endpoints: ['http://10.7.1.1:2379'], \(fields)}}
+      apiServer: {extraArgs: [\(argument)]}
+
+      """
+    try Checked(files: ["kubeadm.yaml": config]).findings(of: "etcd-servers-scheme-mismatch")
+      .expect(findings, text: findings.isEmpty ? "" : "kubeadm rejects the config")
+  }
+
+  /// The member has two client URLs, and the endpoint is https://10.7.1.3:2379.
+  @Test(arguments: [
+    ("http://10.7.1.3:2379,https://10.7.1.3:12379", wrongScheme),
+    ("http://10.7.1.3:2379,https://10.8.1.3:2379", wrongScheme),
+    ("http://10.7.1.3:2379,https://10.7.1.3:2379", ""),
+  ])
+  func `only the client URL with the same host and port gives the scheme`(
+    urls: String, findings: String
+  )
+    throws
+  {
+    try Checked(files: [
+      "members.txt": ("vvv" as Members).memberList.replacing("https://10.7.1.3:2379", with: urls),
+      "kube-apiserver.service": Unit.text("kube-apiserver", "--etcd-servers=\(Self.allURLs)"),
+    ]).findings(of: "etcd-servers-scheme-mismatch").expect(findings)
   }
 }

@@ -74,6 +74,16 @@ import Testing
     (["1", "1"], "error\(incomplete) error\(incomplete)", "takes every API server down"),
     (["1 9", "1 2 3"], "error\(incomplete)", "(10.7.1.9 matches no member)"),
     (["2", "1 2 3"], "error\(incomplete)", "missing e1, e3"),
+    (
+      ["2", "1 2 3"], "error\(incomplete)",
+      "add e1 and e3 to --etcd-servers\nadd e1 and e3 to --etcd-servers"
+    ),
+    (
+      ["1 8 9", "1 2 3"], "error\(incomplete)",
+      "replace 10.7.1.8 and 10.7.1.9 with the URLs of e2 and e3"
+    ),
+    // The second API server may reach any member through this name.
+    (["1", "lb.test"], "error\(incomplete)", "takes this API server down"),
   ]
 
   @Test(arguments: own)
@@ -85,7 +95,9 @@ import Testing
     found.expect(findings, text: text)
   }
 
-  @Test(arguments: [("1 2 3", "safe: 1 2 3"), ("1 2 3 7", "safe: 1 2 8 9 3")])
+  @Test(arguments: [
+    ("1 2 3", "safe: 1 2 3"), ("1 2 3 7", "safe: 1 2 8 9 3"), ("1 2", "safe: 1 2 8 9 3"),
+  ])
   func `another API server's exact list shows that spare endpoints are typos`(
     other: String, fix: String
   ) throws {
@@ -142,5 +154,69 @@ import Testing
       """
     let found = try Checked(files: ["kubeadm.yaml": config]).findings(in: .etcdEndpoints)
     #expect(found.flatMap(\.fixes).map(\.safety) == [.suggestion])
+  }
+
+  @Test(arguments: [("", "every API server"), ("partial: [nodes]", "this API server")])
+  func `a list takes every API server down only if all of them are known`(
+    header: String, text: String
+  )
+    throws
+  {
+    try Checked(lists: ["1"], etcd: "\(("vvv" as Members).spec())\n\(header)")
+      .findings(in: .etcdEndpoints).expect("error\(Self.incomplete)", text: text)
+  }
+
+  private static let stacked = """
+    etcd: {topology: stacked, members: [\
+    {node: m1, clientURL: 'https://10.7.1.1:2379'}, {node: m2, clientURL: 'https://10.7.1.2:2379'}]}
+    partial: [members]
+    """
+
+  /// These lists are expected to differ: each has only the local member, or a name that may reach any.
+  @Test(arguments: [
+    (["1", "2"], stacked, ""), (["localhost", "1 2"], stacked, ""),
+    (["localhost", "1 2"], "etcd: unknown", ""),
+    (["1 9", "1 2"], stacked, "warning[etcd-servers-differ]"),
+    (["1 2", "1 2:2380"], stacked, ""),
+    (["lb.test", "1 2 3"], ("vvv" as Members).spec(), ""),
+  ])
+  func `a local list need not match the others`(lists: [String], etcd: String, findings: String)
+    throws
+  {
+    try Checked(lists: lists, etcd: etcd).findings(of: "etcd-servers-differ").expect(findings)
+  }
+
+  @Test(arguments: [
+    ("members: [{name: a}, {name: b}, {name: c}]", "a b", "missing c\nadd c to"),
+    ("count: 3", "1 2", "missing 1 member\nadd the missing members to"),
+    // The addresses are paired with the names by position, so any member may be the missing one.
+    ("members: [{name: a}, {name: b}, {name: c}]", "1 2", "missing 1 member\n"),
+  ])
+  func `a missing member is named only if the input shows which it is`(
+    members: String, list: String, text: String
+  ) throws {
+    try Checked(lists: [list], etcd: "etcd: {topology: external, \(members)}")
+      .findings(in: .etcdEndpoints).expect("warning\(Self.incomplete)", text: text)
+  }
+
+  /// An API server runs from a unit, so its list must not get a host that may not exist. An address in a
+  /// separate spec may not be the one on which the member serves clients.
+  @Test(arguments: [
+    ("members: \(addressed)", "https://10.7.1.1:2379,https://10.7.1.2:2379", [Fix.Safety.unsafe]),
+    ("count: 3", "https://10.7.1.1:2379,https://10.7.1.2:2379", []),
+    ("count: 3", "https://etcd-1:2379,https://etcd-2:2379", []),
+    ("members: \(addressed)", "https://a.test:2379,https://b.test:2379", []),
+  ])
+  func `a unit gets only URLs that the input gives`(
+    members: String, list: String, fixes: [Fix.Safety]
+  )
+    throws
+  {
+    let found = try Checked(files: [
+      "shop.yaml": "name: shop\netcd: {topology: external, \(members)}\n",
+      "kube-apiserver.service": Unit.text("kube-apiserver", "--etcd-servers=\(list)"),
+    ]).findings(of: "etcd-servers-incomplete")
+    #expect(found.map(\.listsMembersInSpec) == [false])
+    #expect(found.flatMap(\.fixes).map(\.safety) == fixes)
   }
 }

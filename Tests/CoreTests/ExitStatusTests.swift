@@ -75,7 +75,28 @@ import Testing
     let text = Self.spec(lease: "5s") + String(repeating: "# A comment.\n", count: 2000)
     let directory = try TemporaryDirectory(files: ["shop.yaml": text])
     let script = "trap '' XFSZ; ulimit -f 16; exec \"$0\" check --fix --fail-on never shop.yaml"
-    #expect(try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url).status == 2)
+    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
+    #expect(result.status == 2)
+    #expect(result.stdout.contains("leader-elect-lease-not-greater-than-renew"))
     #expect(try directory.read("shop.yaml") == text)
+  }
+
+  /// Each cluster has only a warning. A config without `fail-on` keeps the level of the scanned directory.
+  @Test(arguments: [(".", 1), ("", 1), ("team", 0), (". team", 0), ("team/dev/shop.yaml", 0)])
+  func `the innermost scanned directory sets the level`(paths: String, status: Int32) throws {
+    let directory = try TemporaryDirectory(files: [
+      ".haplan.yaml": "fail-on: warning\n", "team/.haplan.yaml": "fail-on: error\n",
+      "team/dev/.haplan.yaml": "exclude: [old/]\n", "team/dev/shop.yaml": Self.spec(nodes: 4),
+    ])
+    #expect(try directory.haplan("check \(paths)").status == status)
+  }
+
+  @Test(arguments: [("error.yaml stopped.yaml", true), ("error.yaml", false)])
+  func `--fix introduces the remaining findings only after an edit`(paths: String, isEdited: Bool)
+    throws
+  {
+    let result = try TemporaryDirectory(files: Self.files).haplan("check --fix \(paths)")
+    #expect(result.status == 1)
+    #expect(result.stdout.contains("Left for you:") == isEdited)
   }
 }

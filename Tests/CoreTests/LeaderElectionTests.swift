@@ -74,6 +74,13 @@ import Testing
     (["off"], "", ""),
     (["off", "-"], "error[leader-elect-disabled]", "the replica on m1 is active alongside"),
     (["5s off", "-", "-"], "error[leader-elect-disabled]", "the replica on m1"),
+    (
+      ["off", "off"], "error[leader-elect-disabled] error[leader-elect-disabled]",
+      "both replicas are active at once"
+    ),
+    (
+      ["off resource-name=other resource-lock=wrong", "-", "-"], "error[leader-elect-disabled]", ""
+    ),
 
     // The replicas must use one lock, and should use one lease.
     (["resource-name=other", "-", "-"], "error[leader-elect-identity-split]", "other on m1"),
@@ -82,6 +89,7 @@ import Testing
     (["resource-name=kube-scheduler", "-", "-"], "", ""),
     (["-", "30s", "-"], "warning[leader-elect-durations-differ]", "30s on m2 but 15s on m1"),
     (["15000ms", "-", "15s"], "", ""),
+    (["0s", "-", "-"], nonpositive, ""),
     (["5s", "-", "-"], leaseTooShort, "kube-scheduler on m1"),
   ]
 
@@ -137,5 +145,52 @@ import Testing
       return "\(safety): \(flag?.flag.text ?? "")"
     }
     #expect(fixed == fix)
+  }
+
+  @Test(arguments: [
+    ("", 2, "note[leader-elect-disabled]"),
+    ("requirements: {survive: [1 node]}", 1, "note[leader-elect-disabled]"),
+    // More nodes may exist, and haplan cannot tell whether they run the scheduler.
+    ("partial: [nodes]", 3, ""),
+  ])
+  func `a single replica needs a standby if the cluster is meant to have one`(
+    header: String, members: Int, findings: String
+  ) throws {
+    try Checked(
+      header, Scheduler.each(["off"]), "etcd: {topology: external, count: \(members)}"
+    ).findings(in: .leaderElection).expect(findings)
+  }
+
+  /// The API server validates only a Lease, so another lock stores a duration of 0.
+  @Test func `an old lock type accepts a lease below one second`() throws {
+    try Checked(
+      "kubernetesVersion: '1.19'", Scheduler.shared("999ms 600ms 100ms resource-lock=endpoints"),
+      "etcd: stacked"
+    ).findings(in: .leaderElection).expect(
+      Self.fraction, text: "treat the lease as already expired")
+  }
+
+  @Test(arguments: [
+    ("endpoints", "switch all replicas to `endpointsleases` first"),
+    ("endpointsleases", "set --leader-elect-resource-lock to `leases`"),
+  ])
+  func `a lock type that is still in use changes in steps`(lock: String, help: String) throws {
+    try Checked(
+      "kubernetesVersion: '1.23'", Scheduler.shared("resource-lock=\(lock)"), "etcd: stacked"
+    )
+    .findings(in: .leaderElection).expect("warning[leader-elect-lock-type]", text: help)
+  }
+
+  @Test func `an unresolved duration is not reported`() throws {
+    try Checked(Scheduler.shared("15s $DEADLINE 2s"), "etcd: stacked").findings(in: .leaderElection)
+      .expect("")
+  }
+
+  @Test(arguments: [("10s 10s", ["renew deadline 10s"]), ("10s", [])])
+  func `a finding points at the other durations that are set`(flags: String, related: [String])
+    throws
+  {
+    let found = try Checked(Scheduler.shared(flags), "etcd: stacked").findings(in: .leaderElection)
+    #expect(found.flatMap(\.related).map(\.message) == related)
   }
 }

@@ -23,11 +23,13 @@ import Testing
     ("10s 15s 4s", "safe: 15s 10s 4s"),
     ("10s 15s 5s", "safe: 25s 15s 5s"),
     ("11s 15s -", "safe: 25s 15s 2s"),
+    ("10s 20s -", "safe: 30s 20s 2s"),
 
     // A renew deadline of more than twice a stated, normal lease is the typo, if five retries fit.
     ("15s 31s -", "safe: 15s 10s 2s"),
     ("15s 30s -", "safe: 45s 30s 2s"),
     ("14s 31s -", "safe: 50s 31s 2s"),
+    ("14s 31s 1s", "safe: 50s 31s 1s"),
     ("- 31s -", "safe: 50s 31s 2s"),
     ("15s 31s 3s", "safe: 50s 31s 3s"),
 
@@ -44,6 +46,9 @@ import Testing
     ("15s 10s -1s", "safe: 15s 10s 2s"),
     ("0s 20s 2s", "safe: 30s 20s 2s"),
     ("15s 1s 0s", "safe: 15s 1s 200ms"),
+    ("15s 5ms 0s", "safe: 15s 5ms 1ms"),
+    ("15s 4ms 0s", "none"),
+    ("16s 0s 2s", "safe: 16s 10s 2s"),
     ("900ms 600ms 100ms", "safe: 5s 600ms 100ms"),
 
     // These components run, so a change could break what works.
@@ -110,6 +115,7 @@ import Testing
     ("7s", "raise --leader-elect-lease-duration to 15s"),
     ("10s", "set --leader-elect-renew-deadline to 6s and"),
     ("10s 15s", "set --leader-elect-lease-duration to 15s and"),
+    ("- 2s", "set --leader-elect-renew-deadline to 10s"),
   ])
   func `a fix says what it changes`(flags: String, title: String) throws {
     let found = try Checked(Scheduler.shared(flags), "etcd: stacked").findings(in: .leaderElection)

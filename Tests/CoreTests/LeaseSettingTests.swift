@@ -4,10 +4,6 @@ import Testing
 
 /// The same timings can be set by a flag, by the scheduler's config file or by kubeadm.
 @Suite struct LeaseSettingTests {
-  private func unit(_ program: String, _ flags: String) -> String {
-    "[Service]\nExecStart=/usr/bin/\(program) \(flags)\n"
-  }
-
   /// A flag overrides the field of the config file.
   @Test(arguments: [
     ("leaseDuration: 60s", "--leader-elect-lease-duration=1m", ""),
@@ -20,7 +16,7 @@ import Testing
   ])
   func `a field must agree with its flag`(field: String, flag: String, text: String) throws {
     let checked = try Checked(files: [
-      "kube-scheduler.service": unit("kube-scheduler", "--config=/etc/scheduler.yaml \(flag)"),
+      "kube-scheduler.service": Unit.text("kube-scheduler", "--config=/etc/scheduler.yaml \(flag)"),
       "scheduler.yaml": """
       apiVersion: kubescheduler.config.k8s.io/v1
       kind: KubeSchedulerConfiguration
@@ -101,5 +97,52 @@ import Testing
     let checked = try Checked(
       "controlPlane: {nodes: \(nodes), \(Scheduler.flags("5s"))}", "etcd: stacked")
     #expect(checked.findings(in: .leaderElection).map(\.label) == [label])
+  }
+
+  @Test func `a value on one node needs no list of nodes`() throws {
+    let found = try Checked(Scheduler.each(["5s", "-", "-"]), "etcd: stacked").findings(
+      in: .leaderElection)
+    #expect(found.map(\.label) == [nil])
+  }
+
+  private static let config = """
+    apiVersion: kubescheduler.config.k8s.io/v1
+    kind: KubeSchedulerConfiguration
+    leaderElection: {leaderElect: true}
+
+    """
+
+  /// The first replica names its lock `other`. A scheduler's config file may do the same for the second.
+  @Test(arguments: [
+    ("kube-scheduler", "", false, true),
+    ("kube-scheduler", "--config=/etc/scheduler.yaml", false, false),
+    ("kube-scheduler", "--config=/etc/scheduler.yaml", true, true),
+    (
+      "kube-scheduler", "--config=/etc/scheduler.yaml --leader-elect-resource-name=second", false,
+      true
+    ),
+    ("kube-controller-manager", "--config=/etc/scheduler.yaml", false, true),
+  ])
+  func `a lock is unknown if an unseen config file may set it`(
+    program: String, flags: String, hasConfig: Bool, isReported: Bool
+  ) throws {
+    var files = [
+      "m1/\(program).service": Unit.text(
+        program, "--leader-elect --leader-elect-resource-name=other"),
+      "m2/\(program).service": Unit.text(program, "--leader-elect \(flags)"),
+    ]
+    files["m2/scheduler.yaml"] = hasConfig ? Self.config : nil
+    try Checked(files: files).findings(of: "leader-elect-identity-split")
+      .expect(isReported ? "error[leader-elect-identity-split]" : "")
+  }
+
+  @Test func `a takeover limit does not change the API server's timings`() throws {
+    let checked = try Checked(
+      "controlPlane: {count: 3, apiServer: {flags: {coordinated-leadership-renew-deadline: 20s}}}",
+      "etcd: stacked", "requirements: {controllerTakeover: 10s}")
+    #expect(
+      checked.findings(in: .leaderElection).flatMap(\.fixes).map(\.title) == [
+        "raise --coordinated-leadership-lease-duration to 30s"
+      ])
   }
 }

@@ -1,5 +1,5 @@
-/// The members of an etcd cluster, one letter each: `v` votes, `l` is a learner, and `u` was added but
-/// never started. Member N is named eN, and has the address 10.7.1.N.
+/// The members of an etcd cluster, one letter each: `v` votes, `l` is a learner, `u` was added but never
+/// started, and `w` is a learner that never started. Member N is named eN, and has the address 10.7.1.N.
 struct Members: ExpressibleByStringLiteral, CustomStringConvertible, Sendable {
   let description: String
 
@@ -11,8 +11,8 @@ struct Members: ExpressibleByStringLiteral, CustomStringConvertible, Sendable {
   func spec(zones: String = "") -> String {
     let items = numbered.map { number, kind in
       var fields = ["name: e\(number)", "clientURL: 'https://10.7.1.\(number):2379'"]
-      if kind == "l" { fields.append("learner: true") }
-      if kind == "u" { fields.append("started: false") }
+      if "lw".contains(kind) { fields.append("learner: true") }
+      if "uw".contains(kind) { fields.append("started: false") }
       if let zone = zones.dropFirst(number - 1).first, zone != "-" {
         fields.append("domains: {zone: \(zone)}")
       }
@@ -24,11 +24,11 @@ struct Members: ExpressibleByStringLiteral, CustomStringConvertible, Sendable {
   /// The output of `etcdctl member list`.
   var memberList: String {
     numbered.map { number, kind in
-      let isStarted = kind != "u"
+      let isStarted = "vl".contains(kind)
       let fields = [
         String(repeating: "a\(number)", count: 8), isStarted ? "started" : "unstarted",
         isStarted ? "e\(number)" : "", "https://10.7.1.\(number):2380",
-        isStarted ? "https://10.7.1.\(number):2379" : "", "\(kind == "l")",
+        isStarted ? "https://10.7.1.\(number):2379" : "", "\("lw".contains(kind))",
       ]
       return fields.joined(separator: ", ") + "\n"
     }.joined()

@@ -43,6 +43,10 @@ import Testing
     ("vv", "error[etcd-two-members]", "quorum is 2 of 2"),
     ("vvv", "", ""),
     ("vvvv", "warning[etcd-even-member-count]", "4 members tolerate only 1 failure, the same as 3"),
+    (
+      "vvvv", "warning[etcd-even-member-count]",
+      "run 5 members to tolerate 2 failures, or scale down to 3"
+    ),
     ("vvvvv", "", ""),
     ("vvvvvv", "warning[etcd-even-member-count]", "quorum is 4 of 6; 7 members would tolerate 3"),
     ("vvvvvvv", "note[etcd-too-many-members]", "7 members tolerate 3 failures"),
@@ -95,6 +99,11 @@ import Testing
     ("vvvu", "error[etcd-stale-member]", "was added but never started, and still counts toward"),
     ("vvvvu", "warning[etcd-stale-member]", "quorum needs 3 of the 5 members, and only 4 can be"),
     ("vvvvu", "warning[etcd-stale-member]", "start the member, or remove it with `etcdctl member"),
+    ("vvvvu", "warning[etcd-stale-member]", "an etcd member (a5a5a5a5a5a5a5a5) was added"),
+    (
+      "vvvw", "warning[etcd-stale-member]",
+      "an etcd learner (a4a4a4a4a4a4a4a4) was added but never started, and blocks new learners"
+    ),
   ]
 
   @Test(arguments: stale)
@@ -105,104 +114,17 @@ import Testing
     found.expect(findings, text: text)
   }
 
-  /// A zone may hold fewer than half of the voting members.
-  private static let spreads: [(members: Members, zones: String, rule: String?, text: String)] = [
-    ("vvv", "abc", nil, ""),
-    ("vvv", "aab", "two-zone-control-plane", "(a: 2, b: 1), so losing zone a"),
-    ("vvv", "abb", "two-zone-control-plane", "(a: 1, b: 2), so losing zone b"),
-    ("vvv", "ab-", nil, ""),
-    ("vvvv", "aabb", "two-zone-control-plane", "so losing either zone"),
-    ("vvvv", "abcd", nil, ""),
-    ("vvvv", "aabc", "etcd-domain-loses-quorum", "2 members would remain, but quorum is 3"),
-    ("vvvvv", "aabbc", nil, ""),
-    ("vvvvv", "abbbc", "etcd-domain-loses-quorum", "zone b has 3 of 5 members"),
-    ("vvvvv", "aaab-", nil, ""),
-    ("vvvvvv", "aabbcc", nil, ""),
-    ("vvvvvv", "aaabbc", "etcd-domain-loses-quorum", "zone a has 3 of 6 members"),
-    ("vvvl", "abca", nil, ""),
-    ("vvvl", "aabc", "two-zone-control-plane", "(a: 2, b: 1)"),
-  ]
-
-  private func zoneFindings(in checked: Checked) -> [Finding] {
-    checked.findings(in: .failureDomain).filter {
-      ["two-zone-control-plane", "etcd-domain-loses-quorum"].contains($0.rule)
-    }
-  }
-
-  @Test(arguments: spreads)
-  func `no zone may hold half of the voting members`(
-    members: Members, zones: String, rule: String?, text: String
-  ) throws {
-    let found = zoneFindings(in: try Checked(Self.nodes, members.spec(zones: zones)))
-    found.expect(rule.map { "warning[\($0)]" } ?? "", text: text)
-  }
-
-  @Test(arguments: [("aaabb", ["a"]), ("aabb", ["a", "b"]), ("abbbc", ["b"]), ("aabc", ["a"])])
-  func `a finding names only the zones that lose quorum`(zones: String, fatal: [String]) throws {
-    let members = Members(stringLiteral: String(zones.map { _ in "v" }))
-    let found = zoneFindings(in: try Checked(Self.nodes, members.spec(zones: zones)))
-    #expect(found.map(\.risk.names) == [fatal])
-  }
-
-  @Test(arguments: ["aaabb", "aaabc"], [("1 zone", Severity.error), ("1 node", .warning)])
-  func `in production, a required zone is an error`(
-    zones: String, row: (requirement: String, severity: Severity)
-  ) throws {
-    let checked = try Checked(
-      Self.nodes, ("vvvvv" as Members).spec(zones: zones),
-      "requirements: {survive: [\(row.requirement)]}", profile: .prod)
-    #expect(zoneFindings(in: checked).map(\.severity) == [row.severity])
-  }
-
   @Test(arguments: [
-    (1, "3 learners exceed the limit of 1"), (2, "3 learners exceed the limit of 2"), (3, ""),
+    ("vvvlll" as Members, 1, "3 learners exceed the limit of 1"),
+    ("vvvlll", 2, "3 learners exceed the limit of 2"), ("vvvlll", 3, ""), ("vvvl", 0, ""),
   ])
-  func `--max-learners limits the learners`(limit: Int, text: String) throws {
-    let etcd = ("vvvlll" as Members).spec().replacing(
+  func `--max-learners limits the learners`(members: Members, limit: Int, text: String) throws {
+    let etcd = members.spec().replacing(
       "external,", with: "external, flags: {max-learners: \(limit)},")
     let found = try Checked(Self.nodes, etcd).findings(in: .quorum).filter {
       $0.message.contains("limit")
     }
     found.expect(text.isEmpty ? "" : "warning[etcd-learner-counted]", text: text)
-  }
-
-  @Test(arguments: [(4, "note"), (6, "warning")])
-  func `OpenShift supports four members, and no other even number`(count: Int, severity: String)
-    throws
-  {
-    let config = """
-      apiVersion: v1
-      baseDomain: shop.test
-      metadata: {name: shop}
-      controlPlane: {name: master, replicas: \(count)}
-      compute: [{name: worker, replicas: 2}]
-      platform: {none: {}}
-
-      """
-    try Checked(files: ["install-config.yaml": config]).findings(in: .quorum)
-      .expect("\(severity)[etcd-even-member-count]")
-  }
-
-  /// Before Kubernetes 1.34, a separate etcd cluster affects only its own resources.
-  @Test(arguments: [
-    (1, "1.33", "error[etcd-single-member]", "blocks writes to events"),
-    (2, "1.33", "error[etcd-two-members]", "single point of failure for writes to events"),
-    (2, "1.34", "error[etcd-two-members]", "blocks all writes"),
-    (3, "1.34", "", ""),
-    (
-      4, "1.34", "warning[etcd-even-member-count] warning[etcd-multi-cluster-members-inconsistent]",
-      "etcd cluster events: 4 members"
-    ),
-  ])
-  func `a separate etcd cluster has its own quorum`(
-    count: Int, version: String, findings: String, text: String
-  ) throws {
-    let events = "{name: events, resources: [/events], topology: external, count: \(count)}"
-    try Checked(
-      "kubernetesVersion: '\(version)'", Self.nodes,
-      "etcd: {topology: stacked, overrides: [\(events)]}"
-    )
-    .findings(in: .quorum).expect(findings, text: text)
   }
 
   @Test(arguments: ["v", "vv", "vvvv"] as [Members])
@@ -213,9 +135,11 @@ import Testing
       ])
   }
 
-  @Test func `an incomplete list has no even count`() throws {
-    let checked = try Checked("partial: [members]", Self.nodes, ("vvvv" as Members).spec())
+  @Test(arguments: ["v", "vv", "vvvv"] as [Members])
+  func `an incomplete list has no wrong count`(members: Members) throws {
+    let checked = try Checked("partial: [members]", Self.nodes, members.spec())
     #expect(!checked.cluster.etcd.hasEvenMemberCount)
+    #expect(!checked.cluster.needsOddMemberCount(checked.cluster.etcd))
     checked.findings(in: .quorum).expect("")
   }
 
@@ -238,5 +162,29 @@ import Testing
     let found = try Checked(basis, Self.nodes, ("vv" as Members).spec()).findings(in: .quorum)
     found.expect("\(severity)[etcd-two-members]", text: text)
     #expect(found.map(\.concernsTopology) == [basis.isEmpty])
+  }
+
+  @Test(arguments: [("v" as Members, ""), ("vv", "warning[etcd-duplicate-member-name]")])
+  func `the default name is a risk only beside another member`(members: Members, findings: String)
+    throws
+  {
+    let list = members.memberList.replacing(" e1,", with: " default,")
+    try Checked(files: ["members.txt": list]).findings(of: "etcd-duplicate-member-name")
+      .expect(findings)
+  }
+
+  @Test(arguments: [
+    ("vl" as Members, "etcd-single-member", "e1"), ("vvvll", "etcd-learner-counted", "e5"),
+  ])
+  func `a finding about learners points at the member in question`(
+    members: Members, rule: String, source: String
+  ) throws {
+    let checked = try Checked(Self.nodes, members.spec())
+    #expect(checked.findings(of: rule).map(checked.source).last == source)
+  }
+
+  @Test func `a member that a spec only plans is not stale`() throws {
+    try Checked(Self.nodes, ("vvvvu" as Members).spec()).findings(of: "etcd-stale-member").expect(
+      "")
   }
 }

@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import HaplanKit
 import Rules
 import Testing
 
@@ -143,5 +144,76 @@ import Testing
     let assessment = try Checked(Scheduler.shared("-"), Self.etcd).assessment
     #expect(assessment.leaseChoice(within: 23_800_000_000) == .keep)
     #expect(assessment.leaseChoice(within: 23_799_999_999) != .keep)
+  }
+
+  /// etcd rejects a timeout below five heartbeats or above 50 seconds, so the defaults then apply.
+  @Test(arguments: [
+    (1, 5, 5), (1000, 5000, 5000), (1000, 4999, 1000), (1000, 50000, 50000), (1000, 50001, 1000),
+    (0, 5000, 1000),
+  ])
+  func `only timings that etcd accepts count`(heartbeat: Int, election: Int, counted: Int64) throws
+  {
+    let checked = try Checked(
+      Scheduler.shared("-"), Scheduler.etcd(heartbeat: heartbeat, election: election))
+    #expect(checked.cluster.longestElectionTimeout == counted)
+  }
+
+  /// With a timeout of 5 ticks, each of two followers waits 5 to 9 ticks. The shorter wait has a mean of
+  /// 6.2 ticks, less one tick for the age of the last heartbeat and of the current tick.
+  @Test func `the mean election ends with the first follower's timeout`() throws {
+    let checked = try Checked(
+      Scheduler.shared("-"), Scheduler.etcd(heartbeat: 1000, election: 5000))
+    #expect(seconds(checked.assessment.timing(.etcdElection).meanSeconds) == 5.2)
+  }
+
+  private static let slowFlags = "flags: {heartbeat-interval: 250, election-timeout: 5000}"
+
+  @Test(arguments: [
+    ("count: 3", "datastore: postgres", 0.0),
+    ("count: 3", "etcd: {topology: stacked, \(slowFlags)}", 9.75),
+    ("count: 3", "etcd: {topology: external, \(slowFlags)}", 0),
+    // The members are unknown, so they may be in a node's zone.
+    ("zones: {a: 3}", "etcd: {topology: external, \(slowFlags)}", 9.75),
+    ("count: 3", "etcd: {topology: stacked, flags: {election-timeout: $TIMEOUT}}", nil),
+  ])
+  func `a standby waits for an election only if it may lose etcd's leader too`(
+    nodes: String, datastore: String, wait: Double?
+  ) throws {
+    let checked = try Checked("controlPlane: {\(nodes)}", datastore)
+    #expect(checked.cluster.electionBeforeTakeover == wait)
+    #expect(checked.assessment.lacksOnlyEtcdTimings(forTakeoverOf: .scheduler) == (wait == nil))
+  }
+
+  @Test func `a single replica lacks more than etcd's timings`() throws {
+    let checked = try Checked(
+      Scheduler.each(["-"]), "etcd: {topology: stacked, flags: {election-timeout: $TIMEOUT}}")
+    #expect(!checked.assessment.lacksOnlyEtcdTimings(forTakeoverOf: .scheduler))
+  }
+
+  @Test func `an API server elects no leader`() throws {
+    #expect(
+      try Checked(Scheduler.shared("-"), Self.etcd).assessment.takeover(of: .apiServer) == .unknown)
+  }
+
+  /// With `--control-planes 3`, the nodes whose units are missing are assumed to have the same flags.
+  @Test(arguments: [
+    (["--leader-elect-lease-duration=30s", ""], 38.8, true),
+    (["--leader-elect", "--leader-elect", "--leader-elect"], 23.8, false),
+  ])
+  func `the nodes that are seen stand for the others`(
+    flags: [String], latest: Double, isAssumed: Bool
+  )
+    throws
+  {
+    let units = zip(1..., flags).map {
+      ("m\($0)/kube-scheduler.service", Unit.text("kube-scheduler", $1))
+    }
+    let assessment = try Checked(files: Dictionary(uniqueKeysWithValues: units)) {
+      $0.controlPlanes = AssumedMachines(count: 3)
+    }.assessment
+    #expect(seconds(assessment.takeover(of: .scheduler).latestSeconds) == latest)
+    #expect(
+      assessment.representativeInvocations(of: .scheduler)?.count == (isAssumed ? flags.count : nil)
+    )
   }
 }

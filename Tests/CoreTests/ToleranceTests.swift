@@ -141,4 +141,47 @@ import Testing
     let cluster = try Checked(files: ["members.txt": ("vvv" as Members).memberList]).cluster
     #expect(cluster.placement(of: cluster.etcd) == .unknown)
   }
+
+  @Test(arguments: [
+    ("controlPlane: {count: 3}\netcd: {members: [e1, e2, e3]}", EtcdCluster.Placement.external),
+    (
+      "partial: [members]\ncontrolPlane: {nodes: [{name: m1}]}\netcd: {topology: external, members: [{node: m1}]}",
+      .external
+    ),
+  ])
+  func `a partial list of members does not show where the others run`(
+    spec: String, placement: EtcdCluster.Placement
+  ) throws {
+    let cluster = try Checked(spec).cluster
+    #expect(cluster.placement(of: cluster.etcd) == placement)
+  }
+
+  /// A bound of 0 is exact, because no missing fact can lower it.
+  @Test(arguments: [
+    (FailureTolerance.exact(0), 0 as Int?, false), (.exact(1), 1, false), (.atMost(0), 0, false),
+    (.atMost(1), nil, true), (.unknown, nil, false),
+  ])
+  func `only an exact figure proves that a failure is survived`(
+    tolerance: FailureTolerance, proven: Int?, isInDoubt: Bool
+  ) {
+    #expect(tolerance.proven == proven)
+    #expect(tolerance.isInDoubt == isInDoubt)
+    #expect(tolerance.hasSinglePointOfFailure == (proven == 0))
+    #expect(tolerance.provesSurvival(of: 1) == (proven == 1))
+    #expect(!tolerance.provesSurvival(of: 2))
+  }
+
+  @Test(arguments: ["vuu", "vvv"] as [Members])
+  func `a control plane that is down or partly unknown has no figures`(members: Members) throws {
+    let isDown = members.description == "vuu"
+    let assessment = try Checked(
+      isDown ? "" : "partial: [loadBalancers]", "controlPlane: {count: 3}", members.spec(),
+      "loadBalancers: {count: 2, vip: 10.7.0.9}"
+    ).assessment
+    let elements = assessment.elements(of: .loadBalancer)
+    #expect(elements.count == 2)
+    #expect(assessment.figures(of: .controlPlane, among: elements) == nil)
+    #expect(assessment.left(of: .controlPlane, among: elements, afterFailing: []) == nil)
+    #expect(assessment.tolerance(against: .loadBalancer) == .unknown)
+  }
 }

@@ -1,0 +1,142 @@
+import ClusterModel
+import FaultTolerance
+import HaplanKit
+import Rules
+import Testing
+
+/// A leader exits if it cannot renew within its renew deadline. A limit on the takeover time can therefore be
+/// met only with a deadline that outlasts every stall of a healthy cluster.
+@Suite struct TakeoverAdviceTests {
+  private static let unmet = "error[requirement-unmet]"
+
+  private func findings(limit: String, _ lines: String...) throws -> [Finding] {
+    try Checked(lines.joined(separator: "\n"), "requirements: {controllerTakeover: \(limit)}")
+      .findings(in: .requirements)
+  }
+
+  @Test(arguments: [
+    (100, 1000, "raise `controllerTakeover` to 8s\n"),
+    (100, 1100, "set its --heartbeat-interval=100 and --election-timeout=1000"),
+    (250, 5000, "an etcd election takes up to 9.75s"),
+  ])
+  func `only a long election timeout is worth lowering`(heartbeat: Int, election: Int, text: String)
+    throws
+  {
+    try findings(
+      limit: "1s", Scheduler.shared("-"), Scheduler.etcd(heartbeat: heartbeat, election: election)
+    )
+    .expect(Self.unmet, text: text)
+  }
+
+  @Test func `an election that ends before the first poll is not a cause`() throws {
+    let found = try findings(limit: "20s", Scheduler.shared("-"), "etcd: stacked")
+    found.expect(Self.unmet)
+    #expect(!found.text.contains("etcd election"))
+  }
+
+  /// A renewal times out after half the deadline. Mutating webhooks run in turn, and the others together.
+  @Test(arguments: [
+    (["failurePolicy: Ignore, timeoutSeconds: 3"], "leases", "the 3s timeout of webhook w1"),
+    (["failurePolicy: Ignore, timeoutSeconds: 3"], "heartbeats", "an etcd election"),
+    (["failurePolicy: Fail, timeoutSeconds: 3"], "leases", "an etcd election"),
+    (
+      ["failurePolicy: Ignore, timeoutSeconds: 3", "failurePolicy: Ignore, timeoutSeconds: 4"],
+      "leases", "the 4s timeout of webhook w2"
+    ),
+    (
+      [
+        "failurePolicy: Ignore, timeoutSeconds: 3, mutating: true",
+        "failurePolicy: Ignore, timeoutSeconds: 4",
+      ], "leases", "the 7s timeout of webhooks w1 and w2"
+    ),
+  ])
+  func `the deadline outlasts the webhooks that fail open`(
+    webhooks: [String], block: String, stall: String
+  )
+    throws
+  {
+    let entries = zip(1..., webhooks).map { "{name: w\($0), blocks: [\(block)], \($1)}" }
+    try findings(
+      limit: "1s", Scheduler.shared("-"), "etcd: stacked",
+      "webhooks: [\(entries.joined(separator: ", "))]"
+    ).expect(Self.unmet, text: "must outlast \(stall)")
+  }
+
+  @Test(arguments: [
+    ("endpoint", "the load balancer's health check"), ("local", "an etcd election"),
+  ])
+  func `the deadline outlasts a health check that it depends on`(path: String, stall: String) throws
+  {
+    let servers = (1...3).map { "  server m\($0) 10.7.0.\($0):6443 check inter 2s fall 3\n" }
+    let nodes = (1...3).map { "{name: m\($0), address: 10.7.0.\($0)}" }.joined(separator: ", ")
+    try Checked(files: [
+      "haproxy.cfg":
+        "defaults\n  mode tcp\n  timeout connect 1s\n  timeout check 1s\nlisten api\n  bind *:6443\n"
+        + servers.joined(),
+      "shop.yaml": """
+      name: shop
+      controlPlane: {nodes: [\(nodes)], scheduler: {connectsTo: \(path)}}
+      etcd: stacked
+      requirements: {controllerTakeover: 1s}
+
+      """,
+    ]).findings(in: .requirements).expect(Self.unmet, text: "must outlast \(stall)")
+  }
+
+  /// Checks the unit of a scheduler with a long lease, and the value of `--failover`.
+  private func checkScheduler(failover seconds: Int64) throws -> [Finding] {
+    let unit = Unit.text("kube-scheduler", "--leader-elect --leader-elect-lease-duration=60s")
+    return try Checked(files: ["kube-scheduler.service": unit]) {
+      $0.takeoverLimit = seconds * LeaseTimings.second
+    }
+    .findings(in: .requirements)
+  }
+
+  @Test func `the help names the option that sets the limit`() throws {
+    try checkScheduler(failover: 1).expect(Self.unmet, text: "raise --failover to 8s")
+  }
+
+  /// The defaults take 23.8 seconds.
+  @Test(arguments: [(23, true), (24, false)])
+  func `a component that the input lacks needs the timings if its defaults are too slow`(
+    limit: Int64, isMentioned: Bool
+  ) throws {
+    let found = try checkScheduler(failover: limit)
+    #expect(found.text.contains("the timings of kube-controller-manager") == isMentioned)
+    #expect(found.flatMap(\.fixes).map(\.safety) == [.unsafe])
+  }
+
+  @Test func `a spec gets no timings for a component that runs from a unit`() throws {
+    let found = try Checked(files: [
+      "kube-scheduler.service": Unit.text("kube-scheduler", "--leader-elect"),
+      "shop.yaml":
+        "name: shop\ncontrolPlane: {count: 3}\nrequirements: {controllerTakeover: 10s}\n",
+    ]).findings(in: .requirements)
+    found.expect(Self.unmet)
+    #expect(found.flatMap(\.fixes).isEmpty)
+  }
+
+  @Test func `a spec without timings gets them for both components`() throws {
+    let checked = try Checked(
+      "controlPlane: {count: 3}", "etcd: stacked", "requirements: {controllerTakeover: 10s}")
+    let finding = try #require(checked.findings(in: .requirements).first)
+    try #require(try checked.applyingFix(of: finding)).result.findings(in: .requirements).expect("")
+  }
+
+  /// etcd reads no flags if it has a config file, and a variable may expand to any flags.
+  @Test(arguments: [
+    ("--name=e1", RequirementOutcome.Status.met), ("--name=e1 $OPTIONS", .notProven),
+    ("--election-timeout=1000 $OPTIONS", .met), ("--config-file=/etc/etcd.yaml", .notProven),
+    ("--election-timeout=${TIMEOUT}", .notProven),
+  ])
+  func `a limit is proven only if etcd's timings are known`(
+    flags: String, status: RequirementOutcome.Status
+  ) throws {
+    let checked = try Checked(files: [
+      "etcd.service": Unit.text("etcd", flags),
+      "shop.yaml":
+        "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\nrequirements: {controllerTakeover: 30s}\n",
+    ])
+    #expect(checked.assessment.requirements.map(\.status) == [status])
+  }
+}
