@@ -50,7 +50,6 @@ struct EtcdServersIncomplete: Rule {
       .good(
         kubeadm("https://10.0.0.1:2379,https://10.0.0.2:2379,https://10.0.0.3:2379"),
         file: "kubeadm.yaml"),
-      .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
   /// Returns a kubeadm config whose external etcd endpoints are overridden by --etcd-servers.
@@ -213,7 +212,7 @@ struct EtcdServersIncomplete: Rule {
   private func consequence(of list: PartialList, affectsAllServers: Bool, in etcd: EtcdCluster)
     -> (effect: String, grade: Grade)
   {
-    let etcdSurvivesLosingListed = affectsAllServers || list.listed.count <= etcd.tolerance
+    let etcdSurvivesLosingListed = list.listed.count <= etcd.tolerance
     // A host name that matches no machine may be a DNS alias of a missing member.
     let isOutageCertain = list.server.servers.strayNames.isEmpty
     guard etcdSurvivesLosingListed, isOutageCertain else {
