@@ -182,4 +182,35 @@ import Testing
     let found = try check(changing: [3: "strict-reconfig-check=\(value)"]).findings(in: .quorum)
     #expect(found.flatMap(\.fixes).map(\.safety) == fixes)
   }
+
+  /// A wrong list is replaced unless two or more members have a quorum under it.
+  @Test(arguments: [(Unit.list(1, 2, 4, 5), true), (Unit.list(1, 4, 5), false)])
+  func `a fix does not break up a quorum`(list: String, hasFix: Bool) throws {
+    let whole = Unit.list(1, 2, 3, 4, 5)
+    let files = Unit.etcdFiles(
+      changing: [1: whole, 2: whole, 3: whole, 4: list, 5: list],
+      machines: ["e1", "e2", "e3", "e4", "e5"])
+    let found = try Checked(files: files).findings(of: "etcd-initial-cluster-mismatch")
+    #expect(found.map(\.fixes.isEmpty) == [!hasFix])
+  }
+
+  /// Each machine runs etcd with the shared flags, so no one value would be right.
+  @Test(arguments: [
+    ("name: e1", "initial-advertise-peer-urls: 'https://10.7.1.§:2380'"),
+    ("initial-advertise-peer-urls: 'https://10.7.1.1:2380'", "name: e§"),
+  ])
+  func `a fix does not change a flag that the members share`(shared: String, own: String) throws {
+    let members = ["1", "2"].map { "{node: m\($0), flags: {\(own.replacing("§", with: $0))}}" }
+    let list = Unit.list(1, 2).replacing("initial-cluster=", with: "")
+    let found = try Checked(
+      "controlPlane: {nodes: [{name: m1}, {name: m2}]}",
+      "etcd: {topology: stacked, flags: {\(shared), initial-cluster: '\(list)'}, members: [\(members.joined(separator: ", "))]}"
+    ).findings(of: "etcd-initial-cluster-mismatch")
+    #expect(found.map(\.fixes.isEmpty) == [true])
+  }
+
+  @Test func `an unresolved peer URL is not compared`() throws {
+    try check(changing: [3: "initial-advertise-peer-urls=${PEER_URL}"]).findings(in: .quorum)
+      .expect("")
+  }
 }

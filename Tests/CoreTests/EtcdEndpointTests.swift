@@ -133,6 +133,9 @@ import Testing
   @Test(arguments: [
     ("etcd: stacked", ""), ("etcd: unknown", ""),
     ("etcd: external", "error[etcd-servers-localhost-no-member]"),
+    // The list of members may lack the one on this node.
+    ("etcd: {topology: stacked, members: [{node: m1}, {node: m2}]}\npartial: [members]", ""),
+    ("etcd: {topology: external, members: [{node: m1}]}\npartial: [members]", ""),
     (
       "etcd: {topology: stacked, members: [{node: m1}, {node: m2}]}",
       "error[etcd-servers-localhost-no-member]"
@@ -266,5 +269,51 @@ import Testing
       "members.txt": ("vvv" as Members).memberList.replacing("https://10.7.1.3:2379", with: urls),
       "kube-apiserver.service": Unit.text("kube-apiserver", "--etcd-servers=\(Self.allURLs)"),
     ]).findings(of: "etcd-servers-scheme-mismatch").expect(findings)
+  }
+
+  @Test(arguments: [
+    ("https://10.8.1.3:7001", wrongPort, "port 7001 is etcd's peer port"),
+    // Another rule reports a URL without a port.
+    ("https://10.7.1.3", "", ""),
+  ])
+  func `a peer URL is not an endpoint, whatever its port`(
+    url: String, findings: String, text: String
+  ) throws {
+    try Checked(lists: ["1 2 \(url)"], etcd: Self.members(peer: "https://10.8.1.3:7001"))
+      .findings(of: "etcd-servers-peer-port").expect(findings, text: text)
+  }
+
+  @Test func `an unknown address is not called an alias`() throws {
+    let found = try Checked(lists: ["1 2 3 9"], etcd: Self.members).findings(in: .etcdEndpoints)
+    #expect(found.map(\.notes) == [[]])
+  }
+
+  /// Only m1 and m2 are seen to run etcd, and the same URL reaches a member on each of them.
+  @Test(arguments: [
+    ("127.0.0.1", "warning[etcd-servers-localhost-no-member]"), ("127.0.0.2", ""),
+  ])
+  func `a node without a member cannot use the others' loopback URL`(host: String, findings: String)
+    throws
+  {
+    var files = Unit.etcdFiles(machines: ["m1", "m2"]).mapValues {
+      $0.replacing(/listen-client-urls=\S+/, with: "listen-client-urls=https://0.0.0.0:2379")
+        .replacing(/--initial-cluster=\S+/, with: "--discovery-srv=shop.test")
+    }
+    for (machine, host) in [("m1", "127.0.0.1"), ("m2", "127.0.0.1"), ("m3", host)] {
+      files["\(machine)/kube-apiserver.service"] = Unit.text(
+        "kube-apiserver", "--etcd-servers=https://\(host):2379")
+    }
+    try Checked(files: files).findings(of: "etcd-servers-localhost-no-member").expect(findings)
+  }
+
+  @Test func `a member that listens only on loopback is not a loopback fault`() throws {
+    try Checked(files: [
+      "m1/etcd.service": Unit.text(
+        "etcd",
+        "--name=e1 --listen-client-urls=http://127.0.0.1:2379 --advertise-client-urls=http://10.7.1.1:2379"
+      ),
+      "m1/kube-apiserver.service": Unit.text(
+        "kube-apiserver", "--etcd-servers=http://10.7.1.1:2379"),
+    ]).findings(of: "etcd-servers-localhost-no-member").expect("")
   }
 }

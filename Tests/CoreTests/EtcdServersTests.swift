@@ -29,6 +29,14 @@ import Testing
     ("vvv", "9", "error\(unknown)", "safe: 1 2 3"),
     ("vvv", "6 7 8 9", "error\(unknown)", "safe: 1 2 3"),
 
+    // A host name may be any member, so only the number of endpoints counts.
+    ("vvv", "1 2 a.test", "", "none"),
+    ("vvv", "1 2 3 a.test", "", "none"),
+    (
+      "vvvvvvv", "1 2 3 4 a.test b.test", "warning\(incomplete)",
+      "unsafe: 1 2 3 4 a.test b.test 192.0.2.11"
+    ),
+
     // The port and the scheme must be those of the member's client URL.
     ("vvv", "1 2 3:2380", "error[etcd-servers-peer-port]", "safe: 1 2 3"),
     ("vvv", "1 2 http:3", "error[etcd-servers-scheme-mismatch]", "safe: 1 2 3"),
@@ -97,6 +105,7 @@ import Testing
 
   @Test(arguments: [
     ("1 2 3", "safe: 1 2 3"), ("1 2 3 7", "safe: 1 2 8 9 3"), ("1 2", "safe: 1 2 8 9 3"),
+    ("1 2 3 a.test", "safe: 1 2 3"),
   ])
   func `another API server's exact list shows that spare endpoints are typos`(
     other: String, fix: String
@@ -178,7 +187,7 @@ import Testing
     (["localhost", "1 2"], "etcd: unknown", ""),
     (["1 9", "1 2"], stacked, "warning[etcd-servers-differ]"),
     (["1 2", "1 2:2380"], stacked, ""),
-    (["lb.test", "1 2 3"], ("vvv" as Members).spec(), ""),
+    (["1 2 a.test", "1 2 3"], ("vvv" as Members).spec(), ""),
   ])
   func `a local list need not match the others`(lists: [String], etcd: String, findings: String)
     throws

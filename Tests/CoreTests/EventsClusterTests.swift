@@ -106,4 +106,13 @@ import Testing
     let checked = try Checked(files: ["kube-apiserver.service": Unit.text("kube-apiserver", flags)])
     #expect(checked.findings(of: "etcd-two-members").text.contains("listed in \(text)"))
   }
+
+  @Test func `each cluster has its own spread over the zones`() throws {
+    try check(
+      main: "topology: external, zones: {a: 1, b: 1, c: 1}",
+      overrides: ["topology: external, zones: {a: 2, b: 1}"]
+    )
+    .findings(of: "two-zone-control-plane").expect(
+      "warning[two-zone-control-plane]", text: "etcd cluster events")
+  }
 }

@@ -33,6 +33,8 @@ import Testing
     ("999ms 600ms 100ms", "error[leader-elect-fractional-lease]", "which the API server rejects"),
     ("1s 600ms 100ms", "", ""),
     ("1001ms 600ms 100ms", fraction, "truncated to 1s"),
+    ("1s 999ms 100ms", overlap, "stay active for 99ms"),
+    ("1s 999999999ns 1ns", noMargin, "leave no margin"),
 
     // The renew deadline must exceed the retry period with its jitter, and should allow three attempts.
     ("30s 11s 10s", renewTooShort, "requires a renew deadline above 12s"),
@@ -46,6 +48,7 @@ import Testing
     ("15s 0s 2s", nonpositive, "renew deadline 0s is not positive"),
     ("15s 10s 0s", nonpositive, "retry period 0s is not positive"),
     ("15s -1s -1s", nonpositive, "are not positive"),
+    ("15s -1s 0s", nonpositive, "are not positive"),
     ("15s 10s 1ns", "", ""),
   ]
 
@@ -182,8 +185,10 @@ import Testing
   }
 
   @Test func `an unresolved duration is not reported`() throws {
-    try Checked(Scheduler.shared("15s $DEADLINE 2s"), "etcd: stacked").findings(in: .leaderElection)
-      .expect("")
+    try Checked(Scheduler.shared("15s '${DEADLINE}' 2s"), "etcd: stacked").findings(
+      in: .leaderElection
+    )
+    .expect("")
   }
 
   @Test(arguments: [("10s 10s", ["renew deadline 10s"]), ("10s", [])])

@@ -54,6 +54,7 @@ import Testing
     // These components run, so a change could break what works.
     ("11s 10s 2s", "unsafe: 15s 10s 2s"),
     ("15500ms 10s 2s", "unsafe: 20s 10s 2s"),
+    ("15000000001ns 10s 2s", "unsafe: 20s 10s 2s"),
     ("30s 8s 3s", "unsafe: 30s 8s 1600ms"),
   ])
   func `a fix changes as little as client-go allows`(flags: String, fix: String) throws {
@@ -82,6 +83,7 @@ import Testing
     // Differing leases become the majority's, or else the longest, if each replica accepts that.
     (["20s", "30s", "20s"], "unsafe: 20s 10s 2s"),
     (["20s", "30s"], "unsafe: 30s 10s 2s"),
+    (["20s", "-", "-"], "unsafe: 15s 10s 2s"),
     (["20s", "30s 20s", "20s"], "none"),
     (["30s", "30s", "-"], "none"),
   ])

@@ -158,4 +158,13 @@ import Testing
       .findings(of: "etcd-peer-url-client-port")
       .expect(text.isEmpty ? "" : "error[etcd-peer-url-client-port]", text: text)
   }
+
+  @Test func `without addresses, the machine that has the member's name is the original`() throws {
+    let files = Unit.etcdFiles(
+      changing: [1: Self.copy(of: 2), 3: Self.copy(of: 2)].mapValues {
+        "\($0) \(Self.listening(peers: "0.0.0.0:2380", clients: "0.0.0.0:2379")) advertise-client-urls=https://10.7.1.2:2379"
+      })
+    try Checked(files: files).findings(of: Self.duplicateRule)
+      .expect(Self.duplicate, text: "e1, e3 use the same member name and peer URL as e2")
+  }
 }

@@ -174,7 +174,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("vl" as Members, "etcd-single-member", "e1"), ("vvvll", "etcd-learner-counted", "e5"),
+    ("v" as Members, "etcd-single-member", "members"), ("vl", "etcd-single-member", "e1"),
+    ("vvvll", "etcd-learner-counted", "e5"),
   ])
   func `a finding about learners points at the member in question`(
     members: Members, rule: String, source: String
@@ -186,5 +187,17 @@ import Testing
   @Test func `a member that a spec only plans is not stale`() throws {
     try Checked(Self.nodes, ("vvvvu" as Members).spec()).findings(of: "etcd-stale-member").expect(
       "")
+  }
+
+  @Test func `a learner that never started does not raise the quorum`() throws {
+    let found = try Checked(files: ["members.txt": ("vvvw" as Members).memberList]).findings(
+      in: .quorum)
+    #expect(found.map(\.notes) == [[]])
+  }
+
+  /// An installer defaults to one machine, but a spec states the team's intent.
+  @Test func `outside a spec, a single member is a warning even in production`() throws {
+    try Checked(files: ["members.txt": ("v" as Members).memberList], profile: .prod)
+      .findings(in: .quorum).expect("warning[etcd-single-member]")
   }
 }

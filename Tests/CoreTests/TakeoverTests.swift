@@ -216,4 +216,20 @@ import Testing
       assessment.representativeInvocations(of: .scheduler)?.count == (isAssumed ? flags.count : nil)
     )
   }
+
+  @Test func `a member on a control-plane node can fail with that node's leader`() throws {
+    let checked = try Checked(
+      "partial: [members]", Scheduler.each(["-", "-"]),
+      "etcd: {topology: external, members: [{node: m1}], \(Self.slowFlags)}")
+    #expect(checked.cluster.electionBeforeTakeover == 9.75)
+  }
+
+  @Test func `the flags of one listed node do not stand for another`() throws {
+    let assessment = try Checked(files: [
+      "m1/kube-scheduler.service": Unit.text("kube-scheduler", "--leader-elect"),
+      "m2/kube-apiserver.service": Unit.text(
+        "kube-apiserver", "--etcd-servers=https://10.7.1.1:2379"),
+    ]).assessment
+    #expect(assessment.representativeInvocations(of: .scheduler) == nil)
+  }
 }

@@ -184,4 +184,27 @@ import Testing
     #expect(assessment.left(of: .controlPlane, among: elements, afterFailing: []) == nil)
     #expect(assessment.tolerance(against: .loadBalancer) == .unknown)
   }
+
+  /// Three members on machines of their own are external once the control plane is found elsewhere.
+  @Test(arguments: [
+    ([:], EtcdCluster.Placement.unknown),
+    (
+      [
+        "m1/kube-apiserver.service": Unit.text(
+          "kube-apiserver", "--etcd-servers=https://10.7.1.1:2379")
+      ], .external
+    ),
+  ])
+  func `units show that etcd is external only beside an API server`(
+    others: [String: String], placement: EtcdCluster.Placement
+  ) throws {
+    let cluster = try Checked(files: Unit.etcdFiles().merging(others) { first, _ in first }).cluster
+    #expect(cluster.placement(of: cluster.etcd) == placement)
+  }
+
+  @Test(arguments: [(0, 1), (1, 1), (2, 2)])
+  func `an etcd of unknown size has at least one member`(found: Int, least: Int) throws {
+    let place = try Checked("etcd: stacked").cluster.anchor
+    #expect(EtcdCluster.Membership.all(.unknown, place, count: found) == .atLeast(least))
+  }
 }
