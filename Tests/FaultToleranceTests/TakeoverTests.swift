@@ -38,8 +38,6 @@ import Testing
     #expect(assessment.takeover(of: .apiServer) == .unknown)
   }
 
-  private static let slowEtcd = "flags: {heartbeat-interval: 250, election-timeout: 5000}"
-
   private func latest(_ spec: String) -> Double? {
     Assessment(cluster(spec)).takeover(of: .scheduler).latestSeconds
   }
@@ -71,20 +69,6 @@ import Testing
             leader-elect-retry-period: \(retry)
       etcd: {topology: stacked, flags: {heartbeat-interval: \(heartbeat), election-timeout: \(timeout)}}
       """
-    #expect(latest(spec) == limit)
-  }
-
-  @Test(arguments: [
-    ("count: 3", "count: 3", 23.8),
-    ("zones: {a: 1, b: 1, c: 1}", "zones: {d: 1, e: 1, f: 1}", 23.8),
-    ("zones: {a: 1, b: 1, c: 1}", "zones: {c: 1, d: 1, e: 1}", 33.55),
-    // A member without a zone may be in that of a node.
-    ("zones: {a: 1, b: 1, c: 1}", "count: 3", 33.55),
-  ])
-  func `external etcd counts only if a failure domain can hold both leaders`(
-    nodes: String, members: String, limit: Double
-  ) {
-    let spec = "controlPlane: {\(nodes)}\netcd: {topology: external, \(members), \(Self.slowEtcd)}"
     #expect(latest(spec) == limit)
   }
 

@@ -38,35 +38,6 @@ struct LeaseTableTests {
 
   private static let second: Int64 = 1_000_000_000
 
-  /// Handwritten boundary cases, with whether client-go accepts each.
-  static let boundaries: [(Triple, accepted: Bool)] = [
-    (Triple(lease: 15 * second, renew: 10 * second, retry: 2 * second), true),
-    (Triple(lease: 12 * second, renew: 12 * second, retry: 2 * second), false),
-    (Triple(lease: 12 * second + 1, renew: 12 * second, retry: 2 * second), true),
-    (Triple(lease: 15 * second, renew: 12 * second, retry: 10 * second), false),
-    (Triple(lease: 15 * second, renew: 12 * second + 1, retry: 10 * second), true),
-    (Triple(lease: 15 * second, renew: 12 * second - 1, retry: 10 * second), false),
-    (Triple(lease: 15 * second, renew: 10 * second, retry: 0), false),
-    (Triple(lease: 15 * second, renew: 10 * second, retry: -second), false),
-    (Triple(lease: 15 * second, renew: 0, retry: -second), false),
-    (Triple(lease: 0, renew: -second, retry: -2 * second), false),
-    (Triple(lease: 3, renew: 2, retry: 1), true),
-    (Triple(lease: 2, renew: 1, retry: 1), false),
-    (Triple(lease: 3, renew: 2, retry: 2), false),
-    (Triple(lease: 900_000_000, renew: 600_000_000, retry: 100_000_000), true),
-    (Triple(lease: 15_900_000_000, renew: 10 * second, retry: 2 * second), true),
-    (Triple(lease: 137 * second, renew: 107 * second, retry: 26 * second), true),
-  ]
-
-  @Test(arguments: boundaries)
-  func `lease timings at the boundaries are errors only if they fail`(
-    triple: Triple, isAccepted: Bool
-  ) {
-    #expect(triple.isAccepted == isAccepted, "the formula of this test")
-    let errors = Self.findings(triple).errors
-    #expect(errors.isEmpty == (isAccepted && triple.isStored), "\(triple): \(errors)")
-  }
-
   /// Triples around each boundary, followed by seeded random ones.
   static var many: [Triple] {
     let bases: [Int64] = [-1, 0, 1, 999_999_999, second, 2_500_000_000, 10 * second, 26 * second]

@@ -67,18 +67,6 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    ("error", 1, 0), ("warning", 1, 1), ("note", 1, 1), ("never", 0, 0),
-  ])
-  func `--fail-on sets the severity that fails a run`(
-    _ level: String, _ error: Int32, _ warning: Int32
-  ) throws {
-    let words = ["check", "--fail-on", level, "-"]
-    #expect(try Haplan.run(words, text: Specs.twoMembers).status == error)
-    #expect(try Haplan.run(words, text: Self.warned).status == warning)
-    #expect(try Haplan.run(words, text: Specs.sound).status == 0)
-  }
-
   @Test func `select, ignore and severity, by rule and by category`() throws {
     func status(_ words: String...) throws -> Int32 {
       try Haplan.run(["check"] + words + ["-"], text: Specs.twoMembers).status

@@ -2,19 +2,16 @@ import CommandTestSupport
 import TestSupport
 import Testing
 
-/// Quorum for one to nine members. The expected figures come from etcd's documentation.
+/// `table` prints the figures of etcd, which `CoreTests` checks for every number of members.
 @Suite struct MemberCountTests {
-  static let quorums = [1, 2, 2, 3, 3, 4, 4, 5, 5]
-  static let tolerances = [0, 0, 1, 1, 2, 2, 3, 3, 4]
-
-  @Test(.slow, arguments: 1...9, ["stacked", "external"])
-  func `quorum and tolerance match etcd's table`(_ count: Int, _ topology: String) throws {
+  @Test(arguments: [("stacked", 4, 3, 1), ("external", 5, 3, 2)])
+  func `the table shows quorum and tolerance`(
+    topology: String, count: Int, quorum: Int, tolerance: Int
+  ) throws {
     let masters = topology == "stacked" ? count : 3
     let spec = Specs.spec(
       named: "c", "controlPlane: {count: \(masters)}",
       "etcd: {topology: \(topology), count: \(count)}")
-    let quorum = Self.quorums[count - 1]
-    let tolerance = Self.tolerances[count - 1]
 
     let report = try Haplan.run(["table", "-o", "json", "-"], text: spec).json()
     let cluster = try #require((report["clusters"] as? [[String: Any]])?.first)
