@@ -5,7 +5,7 @@ import Testing
 extension Checked {
   /// Checks API servers with these `--etcd-servers` lists. One list is shared by three nodes, and several
   /// belong to m1, m2 and so on. In a list such as `1 2:2380 http:3`, N stands for https://10.7.1.N:2379.
-  init(lists: [String], etcd: String, profile: Profile = .standard) throws {
+  convenience init(lists: [String], etcd: String, profile: Profile = .standard) throws {
     let nodes = zip(1..., lists).map { "{name: m\($0), \(Self.flags($1))}" }
     let controlPlane =
       lists.count == 1

@@ -9,12 +9,15 @@ import Syntax
 import Testing
 
 /// The result of checking a few files in this process.
-struct Checked {
+final class Checked {
   let files: [String: String]
   let cluster: Cluster
-  let assessment: Assessment
-  private let report: CheckReport
-  private let profile: Profile
+  private let reading: Reading
+  private let options: Options
+
+  // Most tests need only one of these two.
+  private(set) lazy var assessment = Assessment(cluster)
+  private lazy var report = Checking.report(of: reading, options: options)
 
   /// Checks the files as one cluster. `adjust` sets any other options of the command line.
   init(
@@ -33,14 +36,13 @@ struct Checked {
     try #require(reading.problems.map(\.problem.message) == [], "\(files)")
 
     self.files = files
-    self.profile = profile
+    self.reading = reading
+    self.options = options
     cluster = try #require(reading.models.first, "\(files)")
-    assessment = Assessment(cluster)
-    report = Checking.report(of: reading, options: options)
   }
 
   /// Checks a spec that consists of these lines.
-  init(_ lines: String..., profile: Profile = .standard) throws {
+  convenience init(_ lines: String..., profile: Profile = .standard) throws {
     let spec = (["name: shop"] + lines).joined(separator: "\n") + "\n"
     try self.init(files: ["shop.yaml": spec], profile: profile)
   }
@@ -68,7 +70,7 @@ struct Checked {
       bytes.replaceSubrange(edit.span.range, with: edit.replacement.utf8)
       texts[name] = String(decoding: bytes, as: UTF8.self)
     }
-    return (fix.safety, try Checked(files: texts, profile: profile))
+    return (fix.safety, try Checked(files: texts) { $0.profile = options.profile })
   }
 }
 
