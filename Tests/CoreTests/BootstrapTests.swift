@@ -89,12 +89,15 @@ import Testing
     // The member has joined already, it does not join, or no member list shows that it waits.
     ("\(Unit.list(2, 3)) \(joining)", "vvv", false), (Unit.list(2, 3), "vvu", false),
     ("\(Unit.list(2, 3)) \(joining)", nil, false),
+    ("\(Unit.list(2, 3)) \(joining)", "vvvu", false),
   ])
   func `a member that waits to join must list the existing ones`(
     flags: String, running: Members?, isReported: Bool
   ) throws {
     let checked = try check(changing: [3: flags], running: running)
-    #expect(checked.findings(in: .quorum).text.contains("omits existing member e1") == isReported)
+    let text = checked.findings(in: .quorum).text
+    #expect(text.contains("omits existing") == isReported)
+    #expect(text.contains("omits existing member e1,") == isReported)
   }
 
   /// A fix is offered only if the other members show the intended value.
@@ -175,6 +178,12 @@ import Testing
     checked.findings(of: "etcd-initial-cluster-mismatch").expect(Self.error, text: "e4 is not in")
     #expect(checked.cluster.starts(outsider))
     #expect(tolerance(of: checked) == 1)
+  }
+
+  @Test func `a misnamed member of a new cluster does not start`() throws {
+    let unit = Unit.text("etcd", "--name=other --\(Unit.list(1, 2, 3))")
+    let cluster = try Checked(files: ["etcd.service": unit]).cluster
+    #expect(cluster.invocations(of: .etcd).map(cluster.starts) == [false])
   }
 
   @Test(arguments: [("false", [Fix.Safety.unsafe]), ("0", [.unsafe]), ("true", [])])

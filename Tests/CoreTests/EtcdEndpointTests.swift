@@ -53,6 +53,8 @@ import Testing
     ),
     ("1 2 3", members(peer: "https://10.7.1.3:2379"), "", "", "none"),
     ("1 2 2:12379", members(last: "https://10.7.1.2:12379"), "", "", "none"),
+    // The node has a member, so only the port is wrong.
+    ("localhost:2380", "etcd: stacked", wrongPort, "use client port 2379", "safe: localhost"),
 
     ("1 2 http:3", members, wrongScheme, "uses http, but e3 serves https", "safe: 1 2 3"),
     ("1 2 http:3", members, wrongScheme, "e3's client URL", "safe: 1 2 3"),
@@ -223,6 +225,18 @@ import Testing
     ).findings(of: "etcd-servers-unknown-endpoint").expect(findings)
   }
 
+  /// The member list lacks the member of this unit.
+  @Test(arguments: [(2379, ""), (12379, "warning[etcd-servers-unknown-endpoint]")])
+  func `an endpoint that an unlisted member advertises is not unknown`(port: Int, findings: String)
+    throws
+  {
+    let member = Unit.text("etcd", "--name=e4 --advertise-client-urls=https://10.8.1.1:\(port)")
+    try check(
+      apiServer: "--etcd-servers=\(Self.allURLs),https://10.8.1.1:2379",
+      beside: ["e4/etcd.service": member]
+    ).findings(of: "etcd-servers-unknown-endpoint").expect(findings)
+  }
+
   /// The TLS files may be among the options that haplan cannot read.
   @Test(arguments: [
     ("", false), ("$OPTIONS", true), ("--etcd-cafile=/ca.crt --etcd-certfile=/a.crt", true),
@@ -315,5 +329,15 @@ import Testing
       "m1/kube-apiserver.service": Unit.text(
         "kube-apiserver", "--etcd-servers=http://10.7.1.1:2379"),
     ]).findings(of: "etcd-servers-localhost-no-member").expect("")
+  }
+
+  @Test func `a URL with a variable gets no fix for its port`() throws {
+    let unit =
+      Unit.text("kube-apiserver", "--etcd-servers=https://${FIRST_HOST}:2380")
+      + "Environment=FIRST_HOST=10.7.1.1\n"
+    let found = try Checked(files: ["kube-apiserver.service": unit])
+      .findings(of: "etcd-servers-peer-port")
+    found.expect(Self.wrongPort)
+    #expect(found.flatMap(\.fixes).isEmpty)
   }
 }

@@ -228,4 +228,32 @@ import Testing
     #expect(found.map(\.listsMembersInSpec) == [false])
     #expect(found.flatMap(\.fixes).map(\.safety) == fixes)
   }
+
+  /// etcd survives the loss of the first member, and the only API server does not.
+  @Test func `a local list is an error if every API server depends on one member`() throws {
+    try Checked(
+      "controlPlane: {nodes: [{name: m1}], apiServer: {flags: {etcd-servers: 'https://localhost:2379'}}}",
+      "etcd: {members: [{node: m1}, {name: e2, address: 10.7.1.2}, {name: e3, address: 10.7.1.3}]}"
+    ).findings(in: .etcdEndpoints)
+      .expect("error\(Self.incomplete)", text: "takes every API server down")
+  }
+
+  @Test func `a list is not compared with only some of the members`() throws {
+    try Checked(lists: ["1"], etcd: "\(("vvv" as Members).spec())\npartial: [members]")
+      .findings(in: .etcdEndpoints).expect("")
+  }
+
+  /// The fourth member is a learner.
+  @Test(arguments: [
+    ("9", "and the API server lists no other member", "replace 10.7.1.9 with the URLs"),
+    ("9 4", "is not an etcd member\nremove the endpoint", "remove https://10.7.1.9:2379"),
+  ])
+  func `an unknown endpoint is replaced only if no member is listed`(
+    list: String, text: String, fix: String
+  ) throws {
+    let found = try Checked(lists: [list], etcd: ("vvvl" as Members).spec())
+      .findings(of: "etcd-servers-unknown-endpoint")
+    #expect(found.text.contains(text), "\(found.text)")
+    #expect(found.first?.fixes.first?.title.hasPrefix(fix) == true, "\(found.text)")
+  }
 }

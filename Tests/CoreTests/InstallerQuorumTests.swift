@@ -110,4 +110,15 @@ import Testing
       "nodes.yaml": "apiVersion: v1\nkind: List\nitems:\n" + nodes.joined(),
     ]).findings(of: "etcd-stale-member").expect("error[etcd-stale-member]", text: text)
   }
+
+  @Test func `a Cluster API control plane is one group of several machines`() throws {
+    let controlPlane = """
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta1
+      kind: KubeadmControlPlane
+      metadata: {name: shop}
+      spec: {replicas: 3}
+
+      """
+    try Checked(files: ["control-plane.yaml": controlPlane]).findings(in: .quorum).expect("")
+  }
 }

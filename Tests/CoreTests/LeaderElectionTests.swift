@@ -35,6 +35,7 @@ import Testing
     ("1001ms 600ms 100ms", fraction, "truncated to 1s"),
     ("1s 999ms 100ms", overlap, "stay active for 99ms"),
     ("1s 999999999ns 1ns", noMargin, "leave no margin"),
+    ("1s 999999998ns 1ns", "", ""),
 
     // The renew deadline must exceed the retry period with its jitter, and should allow three attempts.
     ("30s 11s 10s", renewTooShort, "requires a renew deadline above 12s"),
@@ -184,11 +185,10 @@ import Testing
     .findings(in: .leaderElection).expect("warning[leader-elect-lock-type]", text: help)
   }
 
-  @Test func `an unresolved duration is not reported`() throws {
-    try Checked(Scheduler.shared("15s '${DEADLINE}' 2s"), "etcd: stacked").findings(
-      in: .leaderElection
-    )
-    .expect("")
+  @Test(arguments: [("15s", ""), ("0s", "lease 0s is not positive")])
+  func `an unresolved duration is not reported`(lease: String, text: String) throws {
+    try Checked(Scheduler.shared("\(lease) '${DEADLINE}' 2s"), "etcd: stacked")
+      .findings(in: .leaderElection).expect(text.isEmpty ? "" : Self.nonpositive, text: text)
   }
 
   @Test(arguments: [("10s 10s", ["renew deadline 10s"]), ("10s", [])])
@@ -197,5 +197,12 @@ import Testing
   {
     let found = try Checked(Scheduler.shared(flags), "etcd: stacked").findings(in: .leaderElection)
     #expect(found.flatMap(\.related).map(\.message) == related)
+  }
+
+  @Test func `the replicas without an election are active beside the elected one`() throws {
+    let nodes = "[{name: m1}, {name: m2}, {name: m3, scheduler: {flags: {leader-elect: true}}}]"
+    try Checked("controlPlane: {nodes: \(nodes), \(Scheduler.flags("off"))}", "etcd: stacked")
+      .findings(in: .leaderElection)
+      .expect("error[leader-elect-disabled]", text: "all 3 replicas are active at once")
   }
 }

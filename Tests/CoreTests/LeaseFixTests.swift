@@ -86,6 +86,9 @@ import Testing
     (["20s", "-", "-"], "unsafe: 15s 10s 2s"),
     (["20s", "30s 20s", "20s"], "none"),
     (["30s", "30s", "-"], "none"),
+
+    // An unresolved lease, shown as 0s, is not overwritten.
+    (["20s", "30s", "'${LEASE}'"], "unsafe: 30s 10s 2s, 0s 10s 2s"),
   ])
   func `a fix follows the other replicas`(flags: [String], fix: String) throws {
     #expect(try Checked(Scheduler.each(flags), "etcd: stacked").leaseFix() == fix)
@@ -122,5 +125,12 @@ import Testing
   func `a fix says what it changes`(flags: String, title: String) throws {
     let found = try Checked(Scheduler.shared(flags), "etcd: stacked").findings(in: .leaderElection)
     #expect(found.first?.fixes.first?.title.hasPrefix(title) == true, "\(found.text)")
+  }
+
+  @Test func `a fix that lowers the lease does not say that it raises it`() throws {
+    let found = try Checked(
+      Scheduler.shared("60500ms"), "etcd: stacked", "requirements: {controllerTakeover: 30s}"
+    ).findings(of: "leader-elect-fractional-lease")
+    #expect(found.flatMap(\.fixes).map(\.title) == ["set --leader-elect-lease-duration to 15000ms"])
   }
 }

@@ -9,6 +9,7 @@ import Testing
     ("leaseDuration: 60s", "--leader-elect-lease-duration=1m", ""),
     ("leaseDuration: 60s", "--leader-elect-lease-duration=30s", "set the field to 30s"),
     ("leaseDuration: 60s", "--v=2", ""),
+    ("leaseDuration: soon", "--leader-elect-lease-duration=30s", "set the field to 30s"),
     ("leaderElect: true", "--leader-elect=1", ""),
     ("leaderElect: false", "--leader-elect=true", "set the field to true"),
     ("resourceName: first", "--leader-elect-resource-name=first", ""),
@@ -144,5 +145,13 @@ import Testing
       checked.findings(in: .leaderElection).flatMap(\.fixes).map(\.title) == [
         "raise --coordinated-leadership-lease-duration to 30s"
       ])
+  }
+
+  @Test func `a fix on one node leaves an equal shared value to its own finding`() throws {
+    let nodes = "[{name: m1, \(Scheduler.flags("5s"))}, {name: m2}]"
+    let found = try Checked(
+      "controlPlane: {nodes: \(nodes), \(Scheduler.flags("5s"))}", "etcd: stacked"
+    ).findings(in: .leaderElection)
+    #expect(found.flatMap(\.fixes).map(\.edits.count) == [1, 1])
   }
 }

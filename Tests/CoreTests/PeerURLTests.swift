@@ -167,4 +167,16 @@ import Testing
     try Checked(files: files).findings(of: Self.duplicateRule)
       .expect(Self.duplicate, text: "e1, e3 use the same member name and peer URL as e2")
   }
+
+  /// A member may repeat its own URL.
+  @Test(arguments: [("e1", ""), ("e2", duplicate)])
+  func `two entries of --initial-cluster cannot have one peer URL`(name: String, findings: String)
+    throws
+  {
+    let list = "\(Unit.list(1, 3)),\(name)=https://10.7.1.1:2380"
+    try Checked(files: [
+      "e1/etcd.service": Unit.text("etcd", "--name=e1 --\(list)"),
+      "e3/etcd.service": Unit.text("etcd", "--name=e3 --\(list)"),
+    ]).findings(of: Self.duplicateRule).expect(findings)
+  }
 }

@@ -200,4 +200,28 @@ import Testing
     try Checked(files: ["members.txt": ("v" as Members).memberList], profile: .prod)
       .findings(in: .quorum).expect("warning[etcd-single-member]")
   }
+
+  /// k0s lists its members without IDs.
+  @Test(arguments: [(3, ""), (2, "k0s etcd leave --peer-address 10.7.1.3")])
+  func `a member whose machine is gone is stale`(nodeCount: Int, help: String) throws {
+    let members = (1...3).map { #""e\#($0)": "https://10.7.1.\#($0):2380""# }
+    try Checked(files: [
+      "members.json": #"{"members": {\#(members.joined(separator: ", "))}}"#,
+      "shop.yaml": Self.spec(nodeCount: nodeCount),
+    ]).findings(in: .quorum).expect(help.isEmpty ? "" : "error[etcd-stale-member]", text: help)
+  }
+
+  @Test func `a spec that lacks the stale member gets no second finding`() throws {
+    let etcd = "etcd: {topology: stacked, members: [{node: e1}, {node: e2}]}\n"
+    let checked = try Checked(files: [
+      "members.txt": ("vvv" as Members).memberList, "shop.yaml": Self.spec(nodeCount: 2) + etcd,
+    ])
+    checked.findings(in: .quorum, .drift).expect("error[etcd-stale-member]")
+  }
+
+  /// Returns a spec whose nodes have the names and addresses of the first members.
+  private static func spec(nodeCount: Int) -> String {
+    let nodes = (1...nodeCount).map { "{name: e\($0), address: 10.7.1.\($0)}" }
+    return "name: shop\ncontrolPlane: {nodes: [\(nodes.joined(separator: ", "))]}\n"
+  }
 }

@@ -116,6 +116,16 @@ import Testing
     #expect(found.flatMap(\.fixes).isEmpty)
   }
 
+  @Test func `an inventory gets no timings`() throws {
+    let inventory = "masters: {hosts: {m1: {}, m2: {}, m3: {}}}\netcd: {children: {masters: {}}}\n"
+    let found = try Checked(files: ["hosts.yaml": inventory]) {
+      $0.takeoverLimit = 10 * LeaseTimings.second
+    }
+    .findings(in: .requirements)
+    found.expect(Self.unmet)
+    #expect(found.flatMap(\.fixes).isEmpty)
+  }
+
   @Test func `a spec without timings gets them for both components`() throws {
     let checked = try Checked(
       "controlPlane: {count: 3}", "etcd: stacked", "requirements: {controllerTakeover: 10s}")
