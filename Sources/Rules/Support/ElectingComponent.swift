@@ -262,10 +262,10 @@ final class ElectingComponent {
     }
 
     let currentText = sets[editedSet].flag(comparedFlag)?.text
-    let kubeadmSets = invocation.layers.filter { layer in
-      layer != editedSet && sets[layer].format == .kubeadm
-        && sets[layer].flag(comparedFlag)?.text == currentText
+    let changedSets = invocation.layers.filter { layer in
+      let hasSameValue = sets[layer].flag(comparedFlag)?.text == currentText
+      return layer == editedSet || (sets[layer].format == .kubeadm && hasSameValue)
     }
-    return [change] + kubeadmSets.map { .setFlag(flagSet: $0, name: flag(timing), value: value) }
+    return changedSets.map { .setFlag(flagSet: $0, name: flag(timing), value: value) }
   }
 }

@@ -82,7 +82,7 @@ struct EtcdServersIncomplete: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
-    guard etcd.isComplete, !etcd.voters.isEmpty else { return [] }
+    guard etcd.isComplete else { return [] }
 
     let servers = view.serversWithStatedLists.filter { !$0.servers.hasUnresolvedHost }
     let votersByServer = servers.map { view.voters(listedBy: $0) }

@@ -45,12 +45,10 @@ struct EtcdServersUnknownEndpoint: Rule {
     let memberCount = view.cluster.etcd.members.count
     return view.cluster.apiServers.compactMap { server -> Violation? in
       let endpoints = server.servers.endpoints.filter { $0.doubt != .loadBalancer }
-      guard endpoints.count > memberCount, !view.cluster.membersHaveAddresses,
+      let hosts = Set(endpoints.compactMap(\.url).filter { !$0.isLoopback }.map(\.host))
+      guard hosts.count > memberCount, memberCount > 0, !view.cluster.membersHaveAddresses,
         Self.endpoints(of: server, view).isEmpty, let span = server.servers.span
       else { return nil }
-
-      let hosts = Set(endpoints.compactMap(\.url).filter { !$0.isLoopback }.map(\.host))
-      guard hosts.count > memberCount, memberCount > 0 else { return nil }
 
       var violation = Violation(
         "\(view.endpointsSetting(of: server)) lists \(hosts.count) hosts for "

@@ -27,8 +27,8 @@ struct EtcdAutoScalingGroup: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.machineGroups.compactMap { group in
-      guard group.format == .kops, group.role == .controlPlane, let size = sizeAboveOne(of: group)
-      else { return nil }
+      // Only a kOps instance group has a minimum and a maximum size.
+      guard group.role == .controlPlane, let size = sizeAboveOne(of: group) else { return nil }
 
       var violation = Violation(
         "instance group \(group.name.value) allows \(size.value) machines, but kOps requires "
