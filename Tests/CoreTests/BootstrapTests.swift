@@ -128,7 +128,8 @@ import Testing
   func `a name may not stand for two hosts`(list: String, isReported: Bool) throws {
     let unit = Unit.text("etcd", "--name=e3 --initial-cluster=\(list)")
     let found = try Checked(files: ["etcd.service": unit]).findings(in: .quorum)
-    #expect(found.text.contains("uses the name e1 twice") == isReported)
+    found.filter { $0.message.contains("uses the name e1 twice") }
+      .expect(isReported ? Self.warning : "")
   }
 
   @Test(
@@ -221,5 +222,9 @@ import Testing
   @Test func `an unresolved peer URL is not compared`() throws {
     try check(changing: [3: "initial-advertise-peer-urls=${PEER_URL}"]).findings(in: .quorum)
       .expect("")
+  }
+
+  @Test func `differing lists are one finding, although they give different members`() throws {
+    try check(changing: [3: Unit.list(2, 3)]).findings(in: .quorum, .drift).expect(Self.error)
   }
 }

@@ -340,4 +340,15 @@ import Testing
     found.expect(Self.wrongPort)
     #expect(found.flatMap(\.fixes).isEmpty)
   }
+
+  @Test(arguments: [
+    ("http://127.0.0.1:2379", true), ("https://127.0.0.1:2379", false),
+    ("http://10.7.1.1:2379", false),
+  ])
+  func `an API server that reaches no member does not start`(listener: String, starts: Bool) throws
+  {
+    let cluster = try check(listener: listener, apiServer: "--etcd-servers=http://127.0.0.1:2379")
+      .cluster
+    #expect(cluster.invocations(of: .apiServer).map(cluster.starts) == [starts])
+  }
 }

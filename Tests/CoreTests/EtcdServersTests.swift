@@ -186,6 +186,7 @@ import Testing
     (["1", "2"], stacked, ""), (["localhost", "1 2"], stacked, ""),
     (["localhost", "1 2"], "etcd: unknown", ""),
     (["1 9", "1 2"], stacked, "warning[etcd-servers-differ]"),
+    (["localhost 2 3", "1 2"], "etcd: unknown", "warning[etcd-servers-differ]"),
     (["1 2", "1 2:2380"], stacked, ""),
     (["1 2 a.test", "1 2 3"], ("vvv" as Members).spec(), ""),
   ])

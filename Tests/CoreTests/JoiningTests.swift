@@ -141,4 +141,21 @@ import Testing
     found.expect(severity.isEmpty ? "" : "\(severity)[embedded-etcd-setting]", text: text)
     #expect(found.flatMap(\.related).count == relatedCount)
   }
+
+  @Test func `a finding shows at most four more servers`() throws {
+    let starting = Array(repeating: Self.starts, count: 6)
+    let differing =
+      ["\(Self.starts)\ntoken: a"] + Array(repeating: "\(Self.joins)\ntoken: b", count: 6)
+    #expect(try check(starting).findings(of: Self.rule).map(\.related.count) == [4])
+    #expect(try check(differing).findings(of: Self.rule).map(\.related.count) == [4])
+  }
+
+  @Test func `a cut command that loses --cluster-init gets one finding`() throws {
+    let install = "#!/bin/sh\ncurl -sfL https://get.k3s.io | sh -s - server"
+    let checked = try Checked(files: [
+      "m1.sh": "\(install) \\\n  --tls-san api.test\n  --cluster-init\n",
+      "m2.sh": "\(install) --server https://10.7.1.1:6443\n",
+    ])
+    #expect(checked.findings(in: .quorum, .input).map(\.rule) == ["unit-command-ends-early"])
+  }
 }

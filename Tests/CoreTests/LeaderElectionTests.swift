@@ -30,6 +30,7 @@ import Testing
     ("11900ms 10s 1500ms", "\(fraction) \(overlap)", "stay active for 500ms"),
     ("12900ms 10s 2s", "\(noMargin) \(fraction)", "truncated to 12s"),
     ("13500ms 10s 2s", fraction, "truncated to 13s"),
+    ("9500ms 10s 2s", leaseTooShort, ""),
     ("999ms 600ms 100ms", "error[leader-elect-fractional-lease]", "which the API server rejects"),
     ("1s 600ms 100ms", "", ""),
     ("1001ms 600ms 100ms", fraction, "truncated to 1s"),
@@ -204,5 +205,17 @@ import Testing
     try Checked("controlPlane: {nodes: \(nodes), \(Scheduler.flags("off"))}", "etcd: stacked")
       .findings(in: .leaderElection)
       .expect("error[leader-elect-disabled]", text: "all 3 replicas are active at once")
+  }
+
+  @Test func `a component on one of several nodes needs no election`() throws {
+    let others = "runs: [kube-apiserver, kube-controller-manager, etcd]"
+    let nodes = "[{name: m1}, {name: m2, \(others)}, {name: m3, \(others)}]"
+    try Checked("controlPlane: {nodes: \(nodes), \(Scheduler.flags("off"))}", "etcd: stacked")
+      .findings(of: "leader-elect-disabled").expect("")
+  }
+
+  @Test func `a fault on one replica does not hide another on the next`() throws {
+    let checked = try Checked(Scheduler.each(["5s", "11s", "-"]), "etcd: stacked")
+    checked.findings(of: "leader-elect-overlap-possible").expect(Self.overlap)
   }
 }

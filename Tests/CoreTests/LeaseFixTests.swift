@@ -31,7 +31,7 @@ import Testing
     ("14s 31s -", "safe: 50s 31s 2s"),
     ("14s 31s 1s", "safe: 50s 31s 1s"),
     ("- 31s -", "safe: 50s 31s 2s"),
-    ("15s 31s 3s", "safe: 50s 31s 3s"),
+    ("15s 31s 2500ms", "safe: 50s 31s 2500ms"),
 
     // The retry period shrinks to a fifth of the renew deadline, unless that deadline is the typo.
     ("30s 12s 10s", "safe: 30s 12s 2400ms"),
@@ -39,6 +39,7 @@ import Testing
     ("- 2s -", "safe: 15s 10s 2s"),
     ("30s 4s 4s", "safe: 30s 20s 4s"),
     ("15s 4s 4s", "safe: 15s 4s 800ms"),
+    ("15s 2s 2500ms", "safe: 15s 2s 400ms"),
 
     // A duration that is not positive becomes the default, as far as the others allow.
     ("0s 10s 2s", "safe: 15s 10s 2s"),

@@ -179,4 +179,19 @@ import Testing
       "e3/etcd.service": Unit.text("etcd", "--name=e3 --\(list)"),
     ]).findings(of: Self.duplicateRule).expect(findings)
   }
+
+  @Test func `a list with client ports is reported at the first of them`() throws {
+    let list = Unit.list(1, 2, 3).replacing(/1\.([23]):2380/) { "1.\($0.1):2379" }
+    let checked = try Checked(files: Unit.etcdFiles(changing: [1: list], machines: ["e1"]))
+    #expect(
+      checked.findings(of: "etcd-peer-url-client-port").map(checked.source) == [
+        "https://10.7.1.2:2379"
+      ])
+  }
+
+  @Test func `a member with one port for clients and peers does not start`() throws {
+    let files = Unit.etcdFiles(changing: [3: "listen-client-urls=https://10.7.1.3:2380"])
+    let cluster = try Checked(files: files).cluster
+    #expect(cluster.invocations(of: .etcd).map(cluster.starts) == [true, true, false])
+  }
 }

@@ -232,4 +232,20 @@ import Testing
     ]).assessment
     #expect(assessment.representativeInvocations(of: .scheduler) == nil)
   }
+
+  /// The member with the longest timeout may be the only one that can win the election.
+  @Test func `the slowest member sets the time of an election`() throws {
+    let slow = "heartbeat-interval=250 election-timeout=5000"
+    var files = Unit.etcdFiles(changing: [2: slow])
+    files["shop.yaml"] = "name: shop\ncontrolPlane: {nodes: [{name: e1}, {name: e2}, {name: e3}]}\n"
+    let checked = try Checked(files: files)
+    #expect(checked.cluster.longestElectionTimeout == 5000)
+    #expect(seconds(checked.assessment.takeover(of: .scheduler).latestSeconds) == 33.55)
+  }
+
+  /// The margin is the lease minus the renew deadline and a retry period: 18, 3 and 8 seconds.
+  @Test func `the replica with the smallest margin sets the margin`() throws {
+    let checked = try Checked(Scheduler.each(["30s", "15s", "20s"]), Self.etcd)
+    #expect(seconds(checked.assessment.takeover(of: .scheduler).marginSeconds) == 3)
+  }
 }
