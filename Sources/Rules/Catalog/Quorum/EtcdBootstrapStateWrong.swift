@@ -62,7 +62,6 @@ struct EtcdBootstrapStateWrong: Rule {
       of: view.title(ofFlagSet: set), at: flag.valueSpan)
     violation.label = "expected `new` or `existing`"
     violation.help = "use `new` to bootstrap a cluster, or `existing` to join a running one"
-    violation.subject = ElectingComponent.subject(of: invocation)
     violation.failingInvocations = [invocation]
     violation.additionalSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
 
@@ -110,7 +109,6 @@ struct EtcdBootstrapStateWrong: Rule {
     } else {
       return nil
     }
-    violation.subject = ElectingComponent.subject(of: invocation)
     violation.failingInvocations = [invocation]
     return violation
   }
