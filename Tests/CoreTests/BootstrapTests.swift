@@ -105,6 +105,7 @@ import Testing
     ([3: "initial-cluster-state=New"], Fix.Safety.safe), ([3: "initial-cluster-state=fresh"], nil),
     ([3: "name=e2"], .safe), ([3: Unit.peerURL(2)], .safe), ([3: Unit.peerURL(9)], nil),
     ([3: Unit.list(2, 3)], .safe), ([1: Unit.list(1, 2, 3, 4)], nil),
+    ([3: "initial-cluster-token=other"], .unsafe),
     // A member that joins may already be registered under its name.
     ([3: "name=e2 \(joining)"], nil),
     // These two have a quorum under their list, which a fix must not break up.
@@ -181,8 +182,9 @@ import Testing
     #expect(tolerance(of: checked) == 1)
   }
 
-  @Test func `a misnamed member of a new cluster does not start`() throws {
-    let unit = Unit.text("etcd", "--name=other --\(Unit.list(1, 2, 3))")
+  @Test(arguments: ["--name=other", "--name=e1 --initial-cluster-state=fresh"])
+  func `a member with a wrong name or state does not start`(flags: String) throws {
+    let unit = Unit.text("etcd", "\(flags) --\(Unit.list(1, 2, 3))")
     let cluster = try Checked(files: ["etcd.service": unit]).cluster
     #expect(cluster.invocations(of: .etcd).map(cluster.starts) == [false])
   }

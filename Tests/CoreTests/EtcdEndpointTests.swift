@@ -46,6 +46,11 @@ import Testing
       members.replacing(":2379", with: ":2380").replacing("1.3:2380", with: "1.3:2379"), wrongPort,
       "use client port 2379", "safe: 1:2380 2:2380 3"
     ),
+    (
+      "1 2:12379 3",
+      members(last: "https://10.7.1.3:2397").replacing("1.2:2379", with: "1.2:12379"),
+      wrongPort, "use client port 2397", "safe: 1 2:12379 3:2397"
+    ),
     // A member may have its peers on another port, and share its host with a second member.
     (
       "1 2 3:7001", members(peer: "https://10.7.1.3:7001"), wrongPort, "use client port 2379",
