@@ -134,7 +134,7 @@ struct EtcdDuplicatePeerURL: Rule {
         violations.append(conflict)
       }
     }
-    return violations.sorted { $0.span < $1.span }
+    return violations
   }
 
   /// Reports a listener on the IP address of `owner`, which is on another machine.
