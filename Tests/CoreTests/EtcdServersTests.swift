@@ -201,6 +201,10 @@ import Testing
     ("count: 3", "1 2", "missing 1 member\nadd the missing members to"),
     // The addresses are paired with the names by position, so any member may be the missing one.
     ("members: [{name: a}, {name: b}, {name: c}]", "1 2", "missing 1 member\n"),
+    (
+      "members: [{name: a, clientURL: 'https://10.7.1.1:2379'}, {name: b}, {name: c}]", "1 2",
+      "missing 1 member\n"
+    ),
   ])
   func `a missing member is named only if the input shows which it is`(
     members: String, list: String, text: String

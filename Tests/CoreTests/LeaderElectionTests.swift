@@ -129,10 +129,14 @@ import Testing
     ("lease", "1.19", .error, "safe: leases"),
     ("endpoints", "1.19", nil, nil),
     ("endpoints", "1.20", .warning, "unsafe: endpointsleases"),
+    ("endpoints", "1.23", .warning, "unsafe: endpointsleases"),
+    ("endpoints", "1.24", .error, "safe: leases"),
     ("configmaps", "1.23", .warning, "unsafe: configmapsleases"),
     ("configmaps", "1.24", .error, "safe: leases"),
     ("endpointsleases", "1.26", .warning, "unsafe: leases"),
     ("endpointsleases", "1.27", .error, "safe: leases"),
+    ("configmapsleases", "1.26", .warning, "unsafe: leases"),
+    ("configmapsleases", "1.27", .error, "safe: leases"),
   ]
 
   @Test(arguments: locks)

@@ -127,6 +127,15 @@ import Testing
     found.expect(text.isEmpty ? "" : "warning[etcd-learner-counted]", text: text)
   }
 
+  /// The other members have the default limit of 1, so only a third learner exceeds every limit.
+  @Test(arguments: [("vvvll" as Members, false), ("vvvlll", true)])
+  func `the highest --max-learners applies`(members: Members, isReported: Bool) throws {
+    var files = Unit.etcdFiles(changing: [2: "max-learners=2"])
+    files["members.txt"] = members.memberList
+    let text = try Checked(files: files).findings(of: "etcd-learner-counted").text
+    #expect(text.contains("exceed the limit") == isReported)
+  }
+
   @Test(arguments: ["v", "vv", "vvvv"] as [Members])
   func `another number of members is the remedy`(members: Members) throws {
     #expect(

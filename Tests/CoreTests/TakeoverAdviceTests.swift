@@ -28,10 +28,19 @@ import Testing
     .expect(Self.unmet, text: text)
   }
 
-  @Test func `an election that ends before the first poll is not a cause`() throws {
-    let found = try findings(limit: "20s", Scheduler.shared("-"), "etcd: stacked")
+  /// An election takes up to 1.9 seconds, and the controller manager keeps its retry period of 2 seconds.
+  @Test(arguments: [("-", false), ("30s 10s 500ms", true)])
+  func `an election is a cause only if it outlasts the first poll of a component`(
+    timings: String, isCause: Bool
+  ) throws {
+    let found = try findings(limit: "20s", Scheduler.shared(timings), "etcd: stacked")
     found.expect(Self.unmet)
-    #expect(!found.text.contains("etcd election"))
+    #expect(found.text.contains("an etcd election takes up to") == isCause)
+  }
+
+  @Test func `one quick component does not shorten the shortest limit`() throws {
+    try findings(limit: "1s", Scheduler.shared("2s 1s 250ms"), "etcd: stacked")
+      .expect(Self.unmet, text: "raise `controllerTakeover` to 8s\n")
   }
 
   /// A renewal times out after half the deadline. Mutating webhooks run in turn, and the others together.
@@ -133,7 +142,8 @@ import Testing
     try #require(try checked.applyingFix(of: finding)).result.findings(in: .requirements).expect("")
   }
 
-  /// etcd reads no flags if it has a config file, and a variable may expand to any flags.
+  /// etcd reads no flags if it has a config file, and a variable may expand to any flags. The unit also
+  /// has an environment, which sets no timings.
   @Test(arguments: [
     ("--name=e1", RequirementOutcome.Status.met), ("--name=e1 $OPTIONS", .notProven),
     ("--election-timeout=1000 $OPTIONS", .met), ("--config-file=/etc/etcd.yaml", .notProven),
@@ -143,7 +153,7 @@ import Testing
     flags: String, status: RequirementOutcome.Status
   ) throws {
     let checked = try Checked(files: [
-      "etcd.service": Unit.text("etcd", flags),
+      "etcd.service": Unit.text("etcd", flags) + "Environment=ETCD_DATA_DIR=/var/lib/etcd\n",
       "shop.yaml":
         "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\nrequirements: {controllerTakeover: 30s}\n",
     ])
