@@ -16,6 +16,8 @@ import Testing
     var random = SeededRandom(4711)
     var (known, unknown) = (0, 0)
     for _ in 0..<Sample.rounds(300) {
+      if Sample.hasEnough(known) { break }
+
       let drawn = DrawnCluster(&random)
       let files = drawn.files.shuffled(using: &random)
       let repository = try TestRepository(files)

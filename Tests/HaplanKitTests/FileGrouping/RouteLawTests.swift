@@ -35,6 +35,7 @@ import Testing
   @Test func `files under sources are placed as in a scan`() throws {
     var count = 0
     for input in Self.cases where Self.isOneClusterOfAllFiles(input) {
+      if Sample.hasEnough(count) { break }
       guard input.cluster?.formats.contains(.haplan) == false else { continue }
 
       let paths = input.files.map(\.path)

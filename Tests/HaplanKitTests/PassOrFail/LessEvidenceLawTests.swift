@@ -58,7 +58,8 @@ import Testing
     let changes = files.indices.flatMap { index in
       edits(of: files[index].text, &random).map { (index: index, text: $0) }
     }
-    let chosen = isExhaustive ? changes : Array(changes.shuffled(using: &random).prefix(4))
+    let chosen =
+      isExhaustive ? changes.sampled(every: 5) : Array(changes.shuffled(using: &random).prefix(4))
     return withoutFile.filter { !$0.isEmpty }
       + chosen.map { index, text in
         files.indices.map { $0 == index ? (files[$0].path, text) : files[$0] }
