@@ -6,11 +6,11 @@ import Testing
 /// Every haplan command that haplan prints can be run as it is. kubectl and ssh are stand-ins that fail.
 @Suite(.slow) struct PrintedCommandLawTests {
   /// The commands whose advice depends most on the input.
-  private static let advisers = ["check", "improve", "status", "migrate"]
+  private static let advisers = ["check", "improve"]
   /// The other commands that can suggest one. The recorded cases run them only with `--exhaustive`.
   private static let others = [
-    "improve --control-planes 1", "table", "what-if", "plan -o text --search-steps 200",
-    "can-drain m1", "diff ../empty",
+    "status", "migrate", "improve --control-planes 1", "table", "what-if",
+    "plan -o text --search-steps 200", "can-drain m1", "diff ../empty",
   ]
 
   /// Returns the files of each recorded case of the pipeline.
