@@ -15,9 +15,9 @@ final class Checked {
   private let reading: Reading
   private let options: Options
 
-  // Most tests need only one of these two.
+  // Most tests need only one of these two. None needs advice on topology, which takes a search.
   private(set) lazy var assessment = Assessment(cluster)
-  private lazy var report = Checking.report(of: reading, options: options)
+  private lazy var report = Checking.report(of: reading, options: options, detail: .findings)
 
   /// Checks the files as one cluster. `adjust` sets any other options of the command line.
   init(
