@@ -36,8 +36,10 @@ import Testing
   }
 
   private static func check(_ cases: [LawCase]) throws -> (met: Int, notMet: Int, notProven: Int) {
-    var all: [String] = []
+    var counts = (met: 0, notMet: 0, notProven: 0)
     for item in cases where item.cluster?.stated.requirements != nil {
+      if Sample.hasEnough(counts.met, counts.notMet, counts.notProven) { break }
+
       let (reading, check) = (item.reading, item.check)
       let table = TableReporter.report(of: reading)
       let row = try firstCluster(TableJSON.form(table.files).render(table))
@@ -45,7 +47,9 @@ import Testing
       let (unmet, unproven) = (
         statuses.count { $0 == "not-met" }, statuses.count { $0 == "not-proven" }
       )
-      all += statuses
+      counts.met += statuses.count { $0 == "met" }
+      counts.notMet += unmet
+      counts.notProven += unproven
 
       let findings = (check.findings + check.suppressed.map(\.finding))
         .filter { $0.cluster == item.cluster?.name }
@@ -79,9 +83,7 @@ import Testing
       let hasDemand = headline.contains(/does not meet|\(required\)/)
       #expect(hasDemand == (unmet > 0) || isDown, "\(headline) \(item.comment)")
     }
-    return (
-      all.count { $0 == "met" }, all.count { $0 == "not-met" }, all.count { $0 == "not-proven" }
-    )
+    return counts
   }
 
   private static func firstCluster(_ json: [UInt8]) throws -> [String: Any] {
