@@ -68,7 +68,7 @@ import Testing
   }
 
   /// `Improvement` skips the search in racks if the goals need another zone, which must lose no option.
-  @Test func `a search in racks cannot make two zones enough`() throws {
+  @Test(.slow) func `a search in racks cannot make two zones enough`() throws {
     var compared = 0
     for round in 0..<Sample.rounds(40) {
       var random = SeededRandom(UInt64(round))

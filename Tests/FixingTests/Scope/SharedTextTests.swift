@@ -4,6 +4,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// A fix to text that several clusters share is made once if they all need it, and otherwise overrides it.
@@ -57,11 +58,12 @@ import Testing
     #expect(TypedFile(text).fixed.text == text.replacing("*flags, renew", with: override))
   }
 
-  @Test(arguments: [
-    "defaults: {etcd: stacked, masters: 4, lease: 5s}\nclusters: [{name: a}, {name: b}]\n",
-    "etcd: stacked\nmasters: 4\nlease: 5s\nclusters: [{name: a}, {name: b}]\n",
-    "prod: &base {etcd: stacked, masters: 4, lease: 5s}\ndev: {<<: *base}\n",
-  ])
+  @Test(
+    arguments: [
+      "defaults: {etcd: stacked, masters: 4, lease: 5s}\nclusters: [{name: a}, {name: b}]\n",
+      "etcd: stacked\nmasters: 4\nlease: 5s\nclusters: [{name: a}, {name: b}]\n",
+      "prod: &base {etcd: stacked, masters: 4, lease: 5s}\ndev: {<<: *base}\n",
+    ].sampled)
   func `a fault that all clusters inherit is fixed where it is written`(text: String) throws {
     let files = try AdvisedFiles(text)
     let evenCounts = files.check.findings.filter { $0.rule == "etcd-even-member-count" }

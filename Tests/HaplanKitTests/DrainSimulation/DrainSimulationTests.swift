@@ -217,7 +217,7 @@ import Testing
       ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? Sample.rounds(5000) : 50000
     var tally = Tally()
     for seed in 0..<UInt64(wanted) where tally.situations < wanted {
-      if Sample.hasEnough(tally.margins, tally.unsafe, tally.safe) { break }
+      if Sample.hasEnough(tally.unsafe, tally.safe), tally.margins > 0 { break }
       try simulate(seed: seed, &tally)
     }
     if !Sample.isPartial { print("drain simulation: \(tally)") }

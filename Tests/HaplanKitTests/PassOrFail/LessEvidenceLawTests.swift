@@ -18,6 +18,7 @@ import Testing
     var random = SeededRandom(138)
     var count = 0
     for input in try Self.boundaryCases + LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(count), input.name != "boundary" { break }
       guard let cluster = input.cluster, cluster.isControlPlaneComplete else { continue }
 
       let open = Self.requirements.filter { !Self.isFullyMet($0, by: cluster) }
