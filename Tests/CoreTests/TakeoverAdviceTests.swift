@@ -35,6 +35,7 @@ import Testing
   ) throws {
     let found = try findings(limit: "20s", Scheduler.shared(timings), "etcd: stacked")
     found.expect(Self.unmet)
+    #expect(found.text.contains("etcd election") == isCause)
     #expect(found.text.contains("an etcd election takes up to") == isCause)
   }
 
