@@ -134,14 +134,24 @@ for kind, properties, _ in annotations:
 expect(all(n <= 10 for n in seen.values()), "github: more than GitHub shows")
 order = [("error", "warning", "notice").index(a[0]) for a in annotations]
 expect(order == sorted(order), "github: errors first")
+# If there is room, a finding is repeated at its related lines. A repetition must not displace a finding.
+annotated = [
+    (kind, properties["title"], properties["file"], int(properties["line"]), message.split("\n")[0])
+    for kind, properties, message in annotations
+    if properties["title"] != "input-problem"
+]
+expect(len(set(annotated)) == len(annotated), "github: repeated on one line")
+allowed = []
+for f in report["findings"]:
+    locations = [f["location"]] + [related["location"] for related in f["related"]]
+    allowed.append({(kinds[f["severity"]], f["rule"], l["path"], l["start"]["line"], f["message"]) for l in locations})
+unknown = set(annotated).difference(*allowed)
+expect(not unknown, f"github: {unknown}")
+shown = [f[3] for f, choices in zip(findings, allowed) if choices.intersection(annotated)]
+shown += ["error" for _, properties, _ in annotations if properties["title"] == "input-problem"]
 for severity, kind in kinds.items():
     total = sum(f[3] == severity for f in findings) + (len(problems) if kind == "error" else 0)
-    expect(seen[kind] == min(total, 10), f"github: {kind}")
-known = {(r, p, l, m) for r, p, l, _, m in findings}
-for _, properties, message in annotations:
-    if properties["title"] != "input-problem":
-        found = (properties["title"], properties["file"], int(properties["line"]), message.split("\n")[0])
-        expect(found in known, f"github: {found}")
+    expect(shown.count(severity) == min(total, 10), f"github: {kind}")
 
 # Concise, one line per finding.
 lines = [l for l in text("concise").split("\n") if l]
