@@ -15,7 +15,9 @@ import Testing
     let extra = Self.formats.flatMap {
       ["--report", "\($0)=\(out.file("check.\($0)").path)"]
     }
-    _ = try Haplan.run(["check", "--fail-on", "note"] + extra + paths, cwd: directory.url)
+    let run = try Haplan.run(["check", "--fail-on", "note"] + extra + paths, cwd: directory.url)
+    try #require(run.status < 128, "check was stopped by a signal, such as at its CPU time limit")
+
     let script = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/reports.py").path
     // Use the published SARIF schema if it is available. The bundled subset covers haplan's output.
     let schema = ProcessInfo.processInfo.environment["HAPLAN_SARIF_SCHEMA"] ?? ""
@@ -25,9 +27,20 @@ import Testing
     return result.stdout
   }
 
-  @Test(.slow) func `examples have the same findings in every format`() throws {
+  /// The examples with faults, in groups of similar size. `check` tries the fixes of all its inputs
+  /// together, so a single run on every example would come close to the CPU time limit.
+  private static let exampleGroups: [[Example]] = {
+    let groupCount = 4
+    let examples = Example.all.filter { $0.kind == .bad }.enumerated()
+    return (0..<groupCount).map { group in
+      examples.filter { $0.offset % groupCount == group }.map(\.element)
+    }
+  }()
+
+  @Test(.slow, arguments: exampleGroups)
+  func `examples have the same findings in every format`(_ examples: [Example]) throws {
     let directory = try TemporaryDirectory()
-    for example in Example.all where example.kind == .bad {
+    for example in examples {
       for input in try example.inputs() {
         let copy = directory.file("\(example.name)/\(input)")
         try FileManager.default.createDirectory(
