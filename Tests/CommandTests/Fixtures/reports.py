@@ -141,13 +141,20 @@ annotated = [
     if properties["title"] != "input-problem"
 ]
 expect(len(set(annotated)) == len(annotated), "github: repeated on one line")
-allowed = []
+allowed = set()
+shown = []
 for f in report["findings"]:
+    kind = kinds[f["severity"]]
     locations = [f["location"]] + [related["location"] for related in f["related"]]
-    allowed.append({(kinds[f["severity"]], f["rule"], l["path"], l["start"]["line"], f["message"]) for l in locations})
-unknown = set(annotated).difference(*allowed)
-expect(not unknown, f"github: {unknown}")
-shown = [f[3] for f, choices in zip(findings, allowed) if choices.intersection(annotated)]
+    candidates = [(kind, f["rule"], l["path"], l["start"]["line"], f["message"]) for l in locations]
+    allowed.update(candidates)
+    if any(candidate in annotated for candidate in candidates):
+        shown.append(f["severity"])
+    # Only at GitHub's limit may a related line take the place of the finding's own line.
+    is_at_limit = seen[kind] == 10
+    expect(candidates[0] in annotated or is_at_limit, f"github: missing {candidates[0]}")
+unexpected = set(annotated) - allowed
+expect(not unexpected, f"github: unexpected {unexpected}")
 shown += ["error" for _, properties, _ in annotations if properties["title"] == "input-problem"]
 for severity, kind in kinds.items():
     total = sum(f[3] == severity for f in findings) + (len(problems) if kind == "error" else 0)
