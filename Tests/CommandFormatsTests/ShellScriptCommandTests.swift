@@ -156,21 +156,13 @@ import Testing
     let words = ["command", "args"].flatMap { key in
       container[key].map { $0.items.map(\.text) } ?? []
     }
-    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: directory) }
+    let directory = try TemporaryDirectory()
     // A script written here could still be open in a process that another test starts.
     try FileManager.default.createSymbolicLink(
-      at: directory.appending(path: "etcd"), withDestinationURL: URL(filePath: "/bin/echo"))
-    let process = Process()
-    process.executableURL = URL(filePath: "/bin/bash")
-    process.arguments = Array(words.dropFirst())
-    process.environment = ["PATH": "\(directory.path):/usr/bin:/bin"]
-    let pipe = Pipe()
-    process.standardOutput = pipe
-    try process.run()
-    let output = pipe.fileHandleForReading.readDataToEndOfFile()
-    process.waitUntilExit()
+      at: directory.file("etcd"), withDestinationURL: URL(filePath: "/bin/echo"))
+    var process = ChildProcess(["/bin/bash"] + words.dropFirst())
+    process.environment = ["PATH": "\(directory.url.path):/usr/bin:/bin"]
+    let output = try process.run().stdout
     return String(decoding: output, as: UTF8.self).split(whereSeparator: \.isWhitespace)
       .map(String.init)
   }

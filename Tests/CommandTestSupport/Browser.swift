@@ -1,4 +1,5 @@
 package import Foundation
+package import TestSupport
 import Testing
 
 /// Runs Chromium on local files. Every host name fails to resolve, so it has no network.

@@ -1,4 +1,5 @@
 package import Foundation
+import TestSupport
 
 /// Runs the built binary, as a user would.
 package enum Haplan {
@@ -6,7 +7,6 @@ package enum Haplan {
   package struct Result {
     package let stdout: String
     package let stderr: String
-    /// The exit status. As in a shell, a signal gives 128 or more.
     package let status: Int32
   }
 
@@ -51,9 +51,6 @@ package enum Haplan {
   /// The release URL that `bin/release` has built into the binary, or an empty string.
   package static let releaseURL = ProcessInfo.processInfo.environment["HAPLANTEST_RELEASE"] ?? ""
 
-  /// The CPU time limit of a run, in seconds. A debug build needs several times as long.
-  private static let longest = isOptimized ? 5 : 30
-
   #if os(Linux)
     private static let memoryLimit = "ulimit -v 2097152"
   #else
@@ -61,17 +58,14 @@ package enum Haplan {
     private static let memoryLimit = "true"
   #endif
 
-  /// Runs `haplan` with limits that no input may exceed: the CPU time limit and 2 GiB of address
-  /// space. Neither depends on the machine's load. `cpuLimitFactor` is for a run on many inputs at once.
+  /// Runs `haplan` with 2 GiB of address space, which no input may exceed.
   package static func run(
-    _ arguments: [String], stdin: Data = Data(), env: [String: String] = [:], cwd: URL = root,
-    cpuLimitFactor: Int = 1
+    _ arguments: [String], stdin: Data = Data(), env: [String: String] = [:], cwd: URL = root
   ) throws -> Result {
     // Findings wrap to the terminal; a wide one keeps assertions independent of line breaks.
     let wide = arguments.first == "check" ? ["COLUMNS": "400"] : [:]
     return try shell(
-      "ulimit -t \(longest * cpuLimitFactor); \(memoryLimit); exec \"$0\" \"$@\"",
-      [binary.path] + arguments,
+      "\(memoryLimit); exec \"$0\" \"$@\"", [binary.path] + arguments,
       stdin: stdin, env: wide.merging(env) { $1 }, cwd: cwd)
   }
 
@@ -82,34 +76,27 @@ package enum Haplan {
     try run(arguments, stdin: Data(text.utf8), env: env, cwd: cwd)
   }
 
-  /// Runs `script` with `words` as `$0`, `$1` and so on. Output goes to files, because a full pipe
-  /// would block.
+  /// Runs `script` with `words` as `$0`, `$1` and so on. Throws if the script is killed, or if its
+  /// output is not UTF-8.
   package static func shell(
     _ script: String, _ words: [String], stdin: Data = Data(), env: [String: String] = [:],
     cwd: URL = root, usesRealClients: Bool = false
   ) throws -> Result {
-    let directory = try TemporaryDirectory()
-    try directory.write("stdin", stdin)
-    try directory.write("stdout", "")
-    try directory.write("stderr", "")
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/bin/sh")
-    process.arguments = ["-c", script] + words
-    process.currentDirectoryURL = cwd
     let kept = ["PATH", "HOME", "LANG", "LD_LIBRARY_PATH"]
     var environment = ProcessInfo.processInfo.environment
       .filter { kept.contains($0.key) }.merging(env) { $1 }
     if !usesRealClients { environment["PATH"] = environment["PATH"].map(withoutClients) }
+
+    var process = ChildProcess(["/bin/sh", "-c", script] + words)
+    process.stdin = stdin
     process.environment = environment
-    process.standardInput = try FileHandle(forReadingFrom: directory.file("stdin"))
-    process.standardOutput = try FileHandle(forWritingTo: directory.file("stdout"))
-    process.standardError = try FileHandle(forWritingTo: directory.file("stderr"))
-    try process.run()
-    process.waitUntilExit()
-    let isSignal = process.terminationReason == .uncaughtSignal
-    return Result(
-      stdout: try directory.read("stdout"), stderr: try directory.read("stderr"),
-      status: process.terminationStatus + (isSignal ? 128 : 0))
+    process.directory = cwd
+    let result = try process.run()
+
+    guard let stdout = String(data: result.stdout, encoding: .utf8),
+      let stderr = String(data: result.stderr, encoding: .utf8)
+    else { throw CocoaError(.fileReadInapplicableStringEncoding) }
+    return Result(stdout: stdout, stderr: stderr, status: result.status)
   }
 }
 

@@ -1,4 +1,5 @@
 package import Foundation
+package import TestSupport
 
 /// A fake running cluster, served by a kubectl stub. Requests can be forbidden or can hang. No test
 /// contacts a real cluster.

@@ -1,12 +1,7 @@
 import Foundation
+package import TestSupport
 
 extension TemporaryDirectory {
-  /// Creates a directory with these texts, by relative path.
-  package convenience init(files: [String: String]) throws {
-    try self.init()
-    for (path, text) in files { try write(path, text) }
-  }
-
   /// Runs haplan here, with arguments as a shell would read them. No line of the output wraps.
   @discardableResult package func haplan(_ arguments: String) throws -> Haplan.Result {
     try Haplan.shell(
@@ -18,5 +13,16 @@ extension TemporaryDirectory {
     let text = try read(path)
     guard text.contains(old) else { throw CocoaError(.coderValueNotFound) }
     try write(path, text.replacing(old, with: new))
+  }
+
+  /// Commits every file, in a new Git repository if there is none.
+  package func commit() throws {
+    let script = """
+      git init -q && git add -A &&
+        git -c user.name=test -c user.email=test@example.com commit -q --allow-empty -m change
+      """
+    guard try Haplan.shell(script, [], cwd: url).status == 0 else {
+      throw CocoaError(.fileWriteUnknown)
+    }
   }
 }

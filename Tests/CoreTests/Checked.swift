@@ -6,6 +6,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// The result of checking a few files in this process.

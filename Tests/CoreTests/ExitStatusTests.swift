@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// `check` exits 2 if it cannot read an input or write a fix, or else 1 if a finding is at or above `--fail-on`.

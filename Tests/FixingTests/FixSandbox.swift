@@ -6,13 +6,13 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 
 /// A temporary directory in which one file is fixed.
-final class FixSandbox {
-  private let directory = FileManager.default.temporaryDirectory
-    .appendingPathComponent("haplan-mended-\(UUID().uuidString)")
+struct FixSandbox {
+  private let directory: TemporaryDirectory
 
-  deinit { try? FileManager.default.removeItem(at: directory) }
+  init() throws { directory = try TemporaryDirectory() }
 
   /// The result of fixing a file.
   struct Outcome {
@@ -29,26 +29,26 @@ final class FixSandbox {
 
   /// Writes `files`, keyed by path, and returns the report of `check`.
   func check(_ files: [String: String]) throws -> CheckReport {
-    for (path, text) in files { try write(text, "input/\(path)") }
+    for (path, text) in files { try directory.write("input/\(path)", text) }
     var options = Options()
-    options.paths = [directory.appendingPathComponent("input").path]
+    options.paths = [directory.file("input").path]
     return Checking.report(of: Reading.read(options), options: options)
   }
 
   /// Applies one rule's fixes. If the rule only makes a suggestion, applies its edits directly.
   func applyFix(_ file: MutatedFile) throws -> Outcome {
-    for (path, text) in file.beside { try write(text, path) }
-    try write(file.before, file.place)
+    for (path, text) in file.beside { try directory.write(path, text) }
+    try directory.write(file.place, file.before)
     // A scan does not edit a lone page of documentation, so it is passed by name.
     let path =
       file.place.hasSuffix(".md") && file.beside.isEmpty
-      ? "\(directory.path)/\(file.place)" : directory.path
+      ? directory.file(file.place).path : directory.url.path
     let first = try runFixes(file.rule, file.safety, in: path)
     let isFound = first.isFound
     guard let after = first.text else {
       return Outcome(isFound: isFound, text: nil, reasons: first.reasons)
     }
-    try write(after, file.place)
+    try directory.write(file.place, after)
     let second = try runFixes(file.rule, file.safety, in: path)
     return Outcome(
       isFound: isFound, text: after, isFoundAgain: second.isFound,
@@ -80,12 +80,5 @@ final class FixSandbox {
       bytes.replaceSubrange(edit.span.range, with: edit.replacement.utf8)
     }
     return String(decoding: bytes, as: UTF8.self)
-  }
-
-  private func write(_ text: String, _ path: String) throws {
-    let file = directory.appendingPathComponent(path)
-    try FileManager.default.createDirectory(
-      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-    try Data(text.utf8).write(to: file)
   }
 }

@@ -90,19 +90,9 @@ struct FixedFileValidationTests {
   private func validate(
     _ text: String, _ command: String
   ) throws -> (isTaken: Bool, output: String) {
-    let directory = FileManager.default.temporaryDirectory
-      .appendingPathComponent("haplan-judged-\(UUID().uuidString)")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: directory) }
-    let file = directory.appendingPathComponent("judged.service")
-    try Data(text.utf8).write(to: file)
-    let output = directory.appendingPathComponent("output")
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/bin/sh")
-    process.arguments = ["-c", "(\(command)) >\"$1\" 2>&1", file.path, output.path]
-    try process.run()
-    process.waitUntilExit()
-    let said = String(decoding: try Data(contentsOf: output), as: UTF8.self)
-    return (process.terminationStatus == 0, said)
+    let directory = try TemporaryDirectory()
+    let file = try directory.write("judged.service", text)
+    let result = try ChildProcess(["/bin/sh", "-c", command, file.path]).run()
+    return (result.status == 0, result.output)
   }
 }

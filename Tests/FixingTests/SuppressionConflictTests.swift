@@ -2,6 +2,7 @@ import Discovery
 import Foundation
 import HaplanKit
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Fixing
@@ -9,13 +10,9 @@ import Testing
 @Suite struct SuppressionConflictTests {
   /// Returns the conflicts of an edit that inserts a line at the start of a description.
   private func conflicts(ofInserting line: String) throws -> [String] {
-    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: directory) }
-    try Data("masters: [m1, m2]\netcd: stacked\n".utf8).write(
-      to: directory.appending(path: "shop.yaml"))
+    let directory = try TemporaryDirectory(files: ["shop.yaml": "masters: [m1, m2]\netcd: stacked\n"])
     var options = Options()
-    options.paths = [directory.path]
+    options.paths = [directory.url.path]
     let before = FixState(Reading.gather(options), options: options, reading: nil)
     var edits = EditSet()
     _ = edits.add([TextEdit(Span(FileID(0), 0, 0), line + "\n")], path: before.path)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// An installed program, such as HAProxy, that the tests use as the authority on valid configs.
@@ -62,23 +63,10 @@ package struct ConfigValidator: Sendable {
 
   /// Runs the program on a config, and returns whether it accepts the config and what it prints.
   package func validate(_ text: String) throws -> (accepts: Bool, output: String) {
-    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: directory) }
-    let file = directory.appending(path: fileName)
-    try Data(wrap(text, directory.path).utf8).write(to: file)
-    let process = Process()
-    process.executableURL = URL(filePath: path)
-    process.arguments = arguments(file.path, directory.path)
-    let output = directory.appending(path: "output")
-    try Data().write(to: output)
-    let handle = try FileHandle(forWritingTo: output)
-    process.standardOutput = handle
-    process.standardError = handle
-    try process.run()
-    process.waitUntilExit()
-    let said = String(decoding: try Data(contentsOf: output), as: UTF8.self)
-    let isRefused = refusals.contains { said.contains($0) }
-    return (process.terminationStatus == 0 && !isRefused, said)
+    let directory = try TemporaryDirectory()
+    let file = try directory.write(fileName, wrap(text, directory.url.path))
+    let result = try ChildProcess([path] + arguments(file.path, directory.url.path)).run()
+    let isRefused = refusals.contains { result.output.contains($0) }
+    return (result.status == 0 && !isRefused, result.output)
   }
 }

@@ -83,22 +83,12 @@ struct ExampleTests {
   private static func check(
     _ text: String, of example: RuleMetadata.Example, profile: Profile? = .prod
   ) throws -> CheckReport {
-    let directory = FileManager.default.temporaryDirectory
-      .appendingPathComponent("haplan-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: directory) }
     var texts = example.beside
     texts[example.fileName] = text
-    for (name, text) in texts {
-      let file = directory.appendingPathComponent(name)
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try Data(text.utf8).write(to: file)
-    }
+    let directory = try TemporaryDirectory(files: texts)
     var options = Options()
-    options.paths = [
-      example.beside.isEmpty
-        ? directory.appendingPathComponent(example.fileName).path : directory.path
-    ]
+    let input = example.beside.isEmpty ? directory.file(example.fileName) : directory.url
+    options.paths = [input.path]
     options.profile = profile
     return Checking.report(of: Reading.read(options), options: options)
   }

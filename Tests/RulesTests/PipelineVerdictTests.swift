@@ -29,17 +29,9 @@ import Testing
   }
 
   static func findings(_ files: [String: String]) throws -> [Finding] {
-    let directory = FileManager.default.temporaryDirectory
-      .appendingPathComponent("haplan-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: directory) }
-    for (name, text) in files {
-      let file = directory.appendingPathComponent(name)
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try Data(text.utf8).write(to: file)
-    }
+    let directory = try TemporaryDirectory(files: files)
     var options = Options()
-    options.paths = [directory.path]
+    options.paths = [directory.url.path]
     options.profile = .standard
     return Checking.report(of: Reading.read(options), options: options).findings
   }

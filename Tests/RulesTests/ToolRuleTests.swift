@@ -4,17 +4,14 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// Rules whose verdict depends on the tool that runs the cluster.
 @Suite struct ToolRuleTests {
   private func findings(_ text: String, profile: Profile = .standard) throws -> [Finding] {
-    let directory = FileManager.default.temporaryDirectory
-      .appendingPathComponent("haplan-\(UUID().uuidString)")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: directory) }
-    let file = directory.appendingPathComponent("input.yaml")
-    try Data(text.utf8).write(to: file)
+    let directory = try TemporaryDirectory()
+    let file = try directory.write("input.yaml", text)
     var options = Options()
     options.paths = [file.path]
     options.profile = profile

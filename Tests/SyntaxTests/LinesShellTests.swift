@@ -6,18 +6,10 @@ import Testing
 
 /// Runs a script with bash and returns its standard output.
 private func bash(_ script: String) throws -> [UInt8] {
-  let process = Process()
-  process.executableURL = URL(filePath: "/bin/bash")
-  process.arguments = ["--norc", "-c", script]
+  var process = ChildProcess(["/bin/bash", "--norc", "-c", script])
   process.environment = ["PATH": "/usr/bin:/bin", "LC_ALL": "C.UTF-8"]
-  process.currentDirectoryURL = URL(filePath: "/")
-  let pipe = Pipe()
-  process.standardOutput = pipe
-  process.standardError = FileHandle.nullDevice
-  try process.run()
-  let data = pipe.fileHandleForReading.readDataToEndOfFile()
-  process.waitUntilExit()
-  return Array(data)
+  process.directory = URL(filePath: "/")
+  return Array(try process.run().stdout)
 }
 
 private func shellSource(_ text: String) -> MappedText {

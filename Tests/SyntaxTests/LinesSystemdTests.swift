@@ -17,51 +17,30 @@ private enum Systemd {
     let error: String
   }
 
-  static func run(
-    _ path: String, _ arguments: [String], _ environment: [String: String], in directory: URL
-  ) throws -> Output {
-    let process = Process()
-    process.executableURL = URL(filePath: path)
-    process.arguments = arguments
+  static func run(_ command: [String], environment: [String: String]) throws -> Output {
+    var process = ChildProcess(command)
     process.environment = environment
-    let (out, error) = (directory.appending(path: "out"), directory.appending(path: "err"))
-    for file in [out, error] { try Data().write(to: file) }
-    process.standardOutput = try FileHandle(forWritingTo: out)
-    process.standardError = try FileHandle(forWritingTo: error)
-    try process.run()
-    process.waitUntilExit()
+    let result = try process.run()
     return Output(
-      standard: String(decoding: try Data(contentsOf: out), as: UTF8.self),
-      error: String(decoding: try Data(contentsOf: error), as: UTF8.self))
-  }
-
-  static func withDirectory<Value>(_ body: (URL) throws -> Value) throws -> Value {
-    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: directory) }
-    return try body(directory)
+      standard: String(decoding: result.stdout, as: UTF8.self),
+      error: String(decoding: result.stderr, as: UTF8.self))
   }
 
   /// Returns the checker's output for a unit, including its dump of the parsed settings.
   static func verify(_ text: String) throws -> Output {
-    try withDirectory { directory in
-      let unit = directory.appending(path: "probe.service")
-      try Data(text.utf8).write(to: unit)
-      let environment = ["PATH": "/usr/bin:/bin", "SYSTEMD_LOG_LEVEL": "debug"]
-      return try run(analyze, ["verify", unit.path], environment, in: directory)
-    }
+    let directory = try TemporaryDirectory()
+    let unit = try directory.write("probe.service", text)
+    let environment = ["PATH": "/usr/bin:/bin", "SYSTEMD_LOG_LEVEL": "debug"]
+    return try run([analyze, "verify", unit.path], environment: environment)
   }
 
   /// Removes the shell quoting from systemd's output.
   static func unquote(_ line: String) throws -> [String] {
-    try withDirectory { directory in
-      // systemd does not quote `#`, which would start a comment in bash.
-      let words = line.replacing("#", with: "\u{E000}")
-      let output = try run(
-        "/bin/bash", ["--norc", "-c", "printf '%s\\0' \(words)"], [:], in: directory)
-      return output.standard.split(separator: "\0", omittingEmptySubsequences: false)
-        .dropLast().map { String($0).replacing("\u{E000}", with: "#") }
-    }
+    // systemd does not quote `#`, which would start a comment in bash.
+    let words = line.replacing("#", with: "\u{E000}")
+    let output = try run(["/bin/bash", "--norc", "-c", "printf '%s\\0' \(words)"], environment: [:])
+    return output.standard.split(separator: "\0", omittingEmptySubsequences: false)
+      .dropLast().map { String($0).replacing("\u{E000}", with: "#") }
   }
 }
 
@@ -158,22 +137,15 @@ struct LinesSystemdTests {
     "environment files are read as systemd reads them",
     .slow, .requires("systemd's environment generator", Systemd.has(Systemd.environmentGenerator)))
   func environmentFiles() throws {
-    let printed = try Systemd.withDirectory { directory in
-      let configuration = directory.appending(path: "environment.d")
-      try FileManager.default.createDirectory(
-        at: configuration, withIntermediateDirectories: true)
-      try Data(Self.environmentText.utf8).write(to: configuration.appending(path: "a.conf"))
-      return try Systemd.run(
-        Systemd.environmentGenerator, [], ["XDG_CONFIG_HOME": directory.path], in: directory
-      ).standard
-    }
+    let directory = try TemporaryDirectory(files: ["environment.d/a.conf": Self.environmentText])
+    let printed = try Systemd.run(
+      [Systemd.environmentGenerator], environment: ["XDG_CONFIG_HOME": directory.url.path]
+    ).standard
     let file = SourceFile(id: FileID(0), path: "a.conf", text: Self.environmentText)
     var names: [String] = []
     for assignment in EnvironmentAssignment.read(file: MappedText(file)) {
       let script = "\(printed)\nprintf %s \"$\(assignment.name)\""
-      let value = try Systemd.withDirectory {
-        try Systemd.run("/bin/bash", ["--norc", "-c", script], [:], in: $0).standard
-      }
+      let value = try Systemd.run(["/bin/bash", "--norc", "-c", script], environment: [:]).standard
       // The generator prints a line break as a C escape, which bash does not decode.
       #expect(
         assignment.value.string == value.replacing("\\n", with: "\n"), "\(assignment.name)")

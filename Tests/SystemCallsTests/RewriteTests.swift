@@ -6,16 +6,15 @@ import Testing
 
 /// Checks that a file is rewritten only if it has not changed since it was read.
 struct RewriteTests {
+  private let directory: TemporaryDirectory
   private let file: URL
 
   init() throws {
-    file = FileManager.default.temporaryDirectory
-      .appendingPathComponent("haplan-rewrite-\(UUID().uuidString)")
-    try Data("old".utf8).write(to: file)
+    directory = try TemporaryDirectory()
+    file = try directory.write("file", "old")
   }
 
   @Test func `a file that changed since it was read is not rewritten`() throws {
-    defer { try? FileManager.default.removeItem(at: file) }
     let failure = #expect(throws: System.Failure.self) {
       try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("new".utf8))
     }
@@ -24,7 +23,6 @@ struct RewriteTests {
   }
 
   @Test func `a file that already has the new text counts as rewritten`() throws {
-    defer { try? FileManager.default.removeItem(at: file) }
     try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("old".utf8))
     try System.rewriteFile(file.path, from: Array("old".utf8), to: Array("new".utf8))
     #expect(try Data(contentsOf: file) == Data("new".utf8))
@@ -33,7 +31,6 @@ struct RewriteTests {
   /// Another writer appends a line at an arbitrary point during the rewrite.
   @Test(.requiresLinux(for: "detecting that a file is open for writing"))
   func `a concurrent write is never lost`() throws {
-    defer { try? FileManager.default.removeItem(at: file) }
     for round in (0..<200).sampled {
       try Data("old\n".utf8).write(to: file)
       let file = file
@@ -53,7 +50,6 @@ struct RewriteTests {
 
   #if os(Linux)
     @Test func `file attributes are preserved`() throws {
-      defer { try? FileManager.default.removeItem(at: file) }
       let value = Array("ours".utf8)
       // Some file systems do not support extended attributes.
       guard setxattr(file.path, "user.note", value, numericCast(value.count), 0) == 0 else {

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Snippets from guides, existing pipelines and generated files work without repair.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 
 /// The file systems of three control-plane nodes and a load balancer, and an `ssh` that runs commands against them.
 struct HostTrees {

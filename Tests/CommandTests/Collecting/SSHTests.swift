@@ -145,15 +145,15 @@ import Testing
   @Test(.slow, .requiresLinux(for: "env --default-signal"), arguments: [SIGINT, SIGTERM, SIGHUP])
   func `a signal ends the commands too`(_ number: Int32) throws {
     let directory = try TemporaryDirectory()
-    // The command signals haplan, and would create the file a second later.
-    let command = "(sleep 2; : > late) & sleep 1; kill -\(number) $PPID; wait"
+    // The command signals haplan. The reader of the pipe exits with the command, which would write to it first.
+    let command = "exec 3>pipe; (sleep 300; echo late >&3) & sleep 2; kill -\(number) $PPID; wait"
     // The test runner's threads block signals, and a subprocess would inherit that.
-    let result = try Haplan.shell(
-      #"exec env --default-signal "$0" check --from-command "$1""#, [Haplan.binary.path, command],
-      cwd: directory.url)
-    #expect(result.status == 128 + number)
-    Thread.sleep(forTimeInterval: 1.5)
-    #expect(!FileManager.default.fileExists(atPath: directory.file("late").path))
+    let script = """
+      mkfifo pipe; cat pipe &
+      env --default-signal "$0" check --from-command "$1" >/dev/null; echo $?; wait
+      """
+    let result = try Haplan.shell(script, [Haplan.binary.path, command], cwd: directory.url)
+    #expect(result.stdout == "\(128 + number)\n")
   }
 
   @Test(arguments: ["-oProxyCommand=x", "a,,b", "a;b", "root@-x"])

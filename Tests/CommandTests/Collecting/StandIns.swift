@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 
 /// The only directory on the PATH of a test: some text tools, and stand-ins for the programs that open connections.
 /// Those only fail, unless the test replaces them.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// A suppression accepts the risk that it was written for, and `diff` stops every other loss.

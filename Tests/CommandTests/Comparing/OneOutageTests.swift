@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// One acceptance covers one outage, and `diff` says what got worse and how to accept it.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// KMS plugins, as variations of examples/bad/kms-plugin.

@@ -1,4 +1,5 @@
 import CommandTestSupport
+import TestSupport
 import Testing
 
 /// A fix covers every occurrence in a list, and the help text is actionable.

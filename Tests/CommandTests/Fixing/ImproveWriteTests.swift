@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// `improve --write` applies the patch of `--diff`, with the safeguards of `--fix`.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Load balancer fixes that would break a working config are not offered. After such a fix, HAProxy

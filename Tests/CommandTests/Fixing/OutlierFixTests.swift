@@ -1,4 +1,5 @@
 import CommandTestSupport
+import TestSupport
 import Testing
 
 /// When two settings contradict each other, the fix changes the outlier.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// RKE2 and k3s config drop-ins are merged as those distributions merge them.

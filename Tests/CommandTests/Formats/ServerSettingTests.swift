@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// The servers of k3s, RKE2 and MicroK8s form a cluster as they do upstream.

@@ -1,4 +1,5 @@
 import CommandTestSupport
+import TestSupport
 import Testing
 
 /// The notes and `Unknown` lines for facts that a verdict does not show.

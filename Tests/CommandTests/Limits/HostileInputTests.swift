@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Inputs that once crashed haplan, or made it write in the wrong place.

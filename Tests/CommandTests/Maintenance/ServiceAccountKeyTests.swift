@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Service account keys, which all control-plane nodes must share, read from the files that their

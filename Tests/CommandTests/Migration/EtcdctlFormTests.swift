@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// The runbook's shell functions, tested on the output of etcdctl 3.4 to 3.7.

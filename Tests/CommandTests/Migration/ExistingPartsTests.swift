@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// A runbook or a setup guide asks for nothing that exists, and keeps the user's names.

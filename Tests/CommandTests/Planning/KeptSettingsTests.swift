@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// `plan` keeps what an existing cluster depends on, and reports what a topology cannot fix.

@@ -1,4 +1,5 @@
 import CommandTestSupport
+import TestSupport
 import Testing
 
 /// The behavior of a command without its usual flags, and with flags that do not apply.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// The parallel test processes of `bin/test --all` and `bin/release`.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// The output of `bin/test`. The logs have the form in which Swift 6.3 prints them.

@@ -12,11 +12,11 @@ import Testing
     ])
   func `the order of the paths does not matter`(_ words: [String]) throws {
     let paths = Example.all.map(\.path)
-    let first = try Haplan.run(words + paths, cpuLimitFactor: 4)
+    let first = try Haplan.run(words + paths)
     #expect(first.stdout.contains("two-zones"))
     let half = paths.count / 2
     for order in [paths.reversed(), Array(paths[half...] + paths[..<half])] {
-      let again = try Haplan.run(words + order, cpuLimitFactor: 4)
+      let again = try Haplan.run(words + order)
       #expect(again.stdout == first.stdout)
       #expect(again.stderr == first.stderr)
       #expect(again.status == first.status)

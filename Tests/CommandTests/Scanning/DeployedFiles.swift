@@ -1,4 +1,5 @@
 import CommandTestSupport
+import TestSupport
 
 /// The files of a small deployed cluster, for tests that vary one thing about them.
 enum DeployedFiles {

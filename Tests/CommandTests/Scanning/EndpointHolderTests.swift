@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// If a scan cannot read what serves the endpoint or what holds the nodes, it names the file.

@@ -251,7 +251,7 @@ import Testing
     let (name, text) = Self.hostile[index]
     try directory.write(name, text)
     let result = try Haplan.run(["check", name], cwd: directory.url)
-    #expect(result.status < 128, "\(result.stderr.prefix(500))")
+    #expect(result.status <= 2, "\(result.stderr.prefix(500))")
   }
 
   @Test(.slow) func `a pool is read up to 1,000 servers and the next one is reported`() throws {

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// `clusters` in `.haplan.yaml` replaces automatic detection.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Guesses are labeled, and `init` drafts the entries that confirm them.

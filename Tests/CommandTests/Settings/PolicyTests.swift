@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Requirements from `--survive` and `.haplan.yaml`, and the findings that keep a gate from passing

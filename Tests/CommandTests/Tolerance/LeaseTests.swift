@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Compares leader election timing errors with client-go's validation, whose results are recorded

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// A fix keeps the user's text, works beside other evidence, and is easy to finish.

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Every flag that writes, with a partial input, a misspelled path, and the user's own file as its target.

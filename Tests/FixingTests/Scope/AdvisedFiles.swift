@@ -5,37 +5,29 @@ import Foundation
 import HaplanKit
 import Reporting
 import Rules
+import TestSupport
 import Testing
 
 /// Files in a temporary directory, on which `check` and the command that it recommends can run.
 final class AdvisedFiles {
-  private let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
+  private let directory: TemporaryDirectory
 
-  init(_ files: [String: String]) throws {
-    for (name, text) in files { try write(text, to: name) }
-  }
+  init(_ files: [String: String]) throws { directory = try TemporaryDirectory(files: files) }
 
   convenience init(_ text: String) throws { try self.init(["c.yaml": text]) }
 
-  deinit { try? FileManager.default.removeItem(at: directory) }
+  func path(of name: String) -> String { directory.file(name).path }
 
-  func path(of name: String) -> String { directory.appending(path: name).path }
-
-  func write(_ text: String, to name: String) throws {
-    let file = directory.appending(path: name)
-    try FileManager.default.createDirectory(
-      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-    try Data(text.utf8).write(to: file)
-  }
+  func write(_ text: String, to name: String) throws { try directory.write(name, text) }
 
   /// The contents of `c.yaml`.
   var text: String {
-    get throws { try String(contentsOfFile: path(of: "c.yaml"), encoding: .utf8) }
+    get throws { try directory.read("c.yaml") }
   }
 
   private var options: Options {
     var options = Options()
-    options.paths = [directory.path]
+    options.paths = [directory.url.path]
     options.jobs = 1
     return options.withConfiguredBaseline
   }

@@ -1,5 +1,6 @@
 import ClusterStateFormats
-import SystemCalls
+import Foundation
+import TestSupport
 
 /// Runs the `--ssh` script on a directory.
 enum HostScriptRunner {
@@ -14,6 +15,8 @@ enum HostScriptRunner {
       \(standIns)
 
       """
-    return try System.run(["sh", "-s"], input: Array((prelude + HostScript.text).utf8)).output
+    var process = ChildProcess(["sh", "-s"])
+    process.stdin = Data((prelude + HostScript.text).utf8)
+    return Array(try process.run().stdout)
   }
 }

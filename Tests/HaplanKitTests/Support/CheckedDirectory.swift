@@ -1,6 +1,7 @@
 import Foundation
 import HaplanKit
 import Reporting
+import TestSupport
 
 /// Writes files to a temporary directory and checks them.
 enum CheckedDirectory {
@@ -8,14 +9,10 @@ enum CheckedDirectory {
   static func check(
     _ files: [(path: String, text: String)], paths: [String] = []
   ) throws -> (directory: String, reading: Reading, report: CheckReport) {
-    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())/input")
-    defer { try? FileManager.default.removeItem(at: directory.deletingLastPathComponent()) }
-    for (path, text) in files {
-      let file = directory.appending(path: path)
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try Data(text.utf8).write(to: file)
-    }
+    let parent = try TemporaryDirectory()
+    for (path, text) in files { try parent.write("input/\(path)", text) }
+
+    let directory = parent.file("input")
     var options = Options()
     options.paths = paths.isEmpty ? [directory.path] : paths.map { "\(directory.path)/\($0)" }
     let reading = Reading.read(options)

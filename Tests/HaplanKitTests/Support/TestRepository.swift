@@ -1,26 +1,20 @@
 import Foundation
 import HaplanKit
 import Reporting
+import TestSupport
 
 /// A temporary directory of input files, which is removed when the value is released.
 final class TestRepository {
   let path: String
+  private let directory: TemporaryDirectory
 
   init(_ files: [(path: String, text: String)]) throws {
-    path = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())/repo").path
+    directory = try TemporaryDirectory()
+    path = directory.file("repo").path
     for file in files { try write(file.path, file.text) }
   }
 
-  deinit {
-    try? FileManager.default.removeItem(at: URL(filePath: path).deletingLastPathComponent())
-  }
-
-  func write(_ name: String, _ text: String) throws {
-    let file = URL(filePath: path).appending(path: name)
-    try FileManager.default.createDirectory(
-      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-    try Data(text.utf8).write(to: file)
-  }
+  func write(_ name: String, _ text: String) throws { try directory.write("repo/\(name)", text) }
 
   /// Reads the given paths, or scans the whole directory.
   func read(_ names: [String]? = nil) -> Reading {

@@ -20,13 +20,11 @@ import Testing
   @Test(.slow, .requires("ansible-inventory")) func `inventories are read as Ansible reads them`()
     throws
   {
-    let directory = FileManager.default.temporaryDirectory
-      .appendingPathComponent("haplan-ansible-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: directory) }
+    let directory = try TemporaryDirectory()
     var paths: [String] = []
     for number in 0..<Self.count {
       var maker = InventoryGenerator(seed: UInt64(number + 1))
-      paths.append(try maker.write(to: directory.appendingPathComponent("\(number)")))
+      paths.append(try maker.write(to: directory.file("\(number)")))
     }
     let answers = try #require(try ask(paths, directory))
     #expect(answers.count == paths.count)
@@ -90,19 +88,13 @@ import Testing
   }
 
   /// Runs Ansible on the inventories, or returns `nil` if Ansible is not available.
-  private func ask(_ paths: [String], _ directory: URL) throws -> [Answer?]? {
+  private func ask(_ paths: [String], _ directory: TemporaryDirectory) throws -> [Answer?]? {
     let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent()
     let script = root.appendingPathComponent("CommandTests/Fixtures/inventories.py").path
-    let output = directory.appendingPathComponent("answers").path
-    for python in ["/usr/bin/env python3", "/usr/bin/python3"] {
-      let process = Process()
-      process.executableURL = URL(fileURLWithPath: "/bin/sh")
-      process.arguments =
-        ["-c", "exec \(python) \"$@\" >/dev/null 2>&1", "sh", script, output] + paths
-      try process.run()
-      process.waitUntilExit()
-      guard process.terminationStatus == 0 else { continue }
+    let output = directory.file("answers").path
+    for python in ["python3", "/usr/bin/python3"] {
+      guard try ChildProcess([python, script, output] + paths).run().status == 0 else { continue }
       let lines = try String(contentsOfFile: output, encoding: .utf8).split(separator: "\n")
       return lines.map { try? JSONDecoder().decode(Answer.self, from: Data($0.utf8)) }
     }

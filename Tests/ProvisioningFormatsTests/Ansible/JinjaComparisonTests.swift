@@ -83,18 +83,11 @@ import Testing
 
   /// Returns the text of each template, or `nil` if Ansible rejects it.
   private func renderWithAnsible(_ templates: [String]) throws -> [String?] {
-    let file = FileManager.default.temporaryDirectory.appendingPathComponent("haplan-\(UUID())")
-    defer { try? FileManager.default.removeItem(at: file) }
-    try JSONEncoder().encode([Self.variables] + templates).write(to: file)
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/bin/sh")
-    process.arguments = [
-      "-c", "exec >/dev/null 2>&1; python3 -c \"$@\" || /usr/bin/python3 -c \"$@\"", "sh",
-      Self.script, file.path,
-    ]
-    try process.run()
-    process.waitUntilExit()
-    try #require(process.terminationStatus == 0)
+    let directory = try TemporaryDirectory()
+    let file = try directory.write("texts", JSONEncoder().encode([Self.variables] + templates))
+    let python = "python3 -c \"$@\" || /usr/bin/python3 -c \"$@\""
+    let result = try ChildProcess(["/bin/sh", "-c", python, "sh", Self.script, file.path]).run()
+    try #require(result.status == 0, "\(result.output)")
     return try JSONDecoder().decode([String?].self, from: Data(contentsOf: file))
   }
 

@@ -11,6 +11,12 @@ package final class TemporaryDirectory: Sendable {
     try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
   }
 
+  /// Creates a directory with these texts, by relative path.
+  package convenience init(files: [String: String]) throws {
+    try self.init()
+    for (path, text) in files { try write(path, text) }
+  }
+
   deinit { try? FileManager.default.removeItem(at: url) }
 
   package func file(_ name: String) -> URL { url.appendingPathComponent(name) }
@@ -43,16 +49,5 @@ package final class TemporaryDirectory: Sendable {
       files[path] = try? read(path)
     }
     return files
-  }
-
-  /// Commits every file, in a new Git repository if there is none.
-  package func commit() throws {
-    let script = """
-      git init -q && git add -A &&
-        git -c user.name=test -c user.email=test@example.com commit -q --allow-empty -m change
-      """
-    guard try Haplan.shell(script, [], cwd: url).status == 0 else {
-      throw CocoaError(.fileWriteUnknown)
-    }
   }
 }
