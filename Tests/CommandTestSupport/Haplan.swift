@@ -44,10 +44,6 @@ package enum Haplan {
     return directories.joined(separator: ":")
   }
 
-  /// Whether the binary is the optimized one of `bin/test --all`.
-  package static let isOptimized =
-    ProcessInfo.processInfo.environment["HAPLAN_OPTIMIZED_TESTS"] != nil
-
   /// The release URL that `bin/release` has built into the binary, or an empty string.
   package static let releaseURL = ProcessInfo.processInfo.environment["HAPLANTEST_RELEASE"] ?? ""
 

@@ -191,9 +191,10 @@ import Testing
     try directory.write("next.txt", Specs.sound)
     let script = """
       "$0" check --watch -o concise c.yaml >out 2>err & pid=$!
-      for n in $(seq 100); do grep -q two-members out && break; sleep 0.1; done
+      runs() { until [ "$(grep -cs watching err)" = $1 ] || ! kill -0 $pid; do sleep 0.1; done; }
+      runs 1
       mv next.txt c.yaml
-      for n in $(seq 100); do [ "$(grep -c watching err)" = 2 ] && break; sleep 0.1; done
+      runs 2
       kill -9 $pid; wait $pid; grep -c watching err
       """
     let result = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)

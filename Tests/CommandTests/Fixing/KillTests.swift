@@ -10,12 +10,22 @@ import Testing
 
   @Test(.slow) func `a killed run leaves no partial files`() throws {
     let directory = try TemporaryDirectory()
+    func writeFaultyFiles() throws {
+      for number in 0..<Self.files { try directory.write("c\(number).yaml", FixTests.faulty) }
+    }
+
+    try writeFaultyFiles()
+    let fullRun = try ContinuousClock().measure {
+      _ = try Haplan.run(["check", "-q", "--fix", "."], cwd: directory.url)
+    }
+
     var outcomes: Set<Int> = []
     for round in 0..<Self.rounds {
-      for number in 0..<Self.files { try directory.write("c\(number).yaml", FixTests.faulty) }
-      // The delay grows from zero to about the duration of a full run.
-      let delay = Double(round) / Double(Self.rounds) * 0.8
-      let script = "\"$0\" check -q --fix . >out 2>&1 & sleep \(delay); kill -9 $! ; wait"
+      try writeFaultyFiles()
+      // The delay grows from zero to the duration of a full run.
+      let delay = fullRun / .seconds(1) * Double(round) / Double(Self.rounds - 1)
+      let pause = round == 0 ? ":" : "sleep \(delay)"
+      let script = "\"$0\" check -q --fix . >out 2>&1 & \(pause); kill -9 $! ; wait"
       _ = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
       var onceStarted = 0
       for number in 0..<Self.files {

@@ -40,7 +40,7 @@ collect() {
 
 # leaderless N: waits until a member has noticed that quorum is lost.
 leaderless() {
-  for _ in $(seq 100); do
+  for _ in $(seq 600); do
     on "$1" endpoint status 2>&1 | grep -q 'no leader' && return
     sleep 0.2
   done

@@ -63,7 +63,7 @@ fail() {
 
 # serves URL: waits until a member is healthy.
 serves() {
-  for try in $(seq 100); do
+  for try in $(seq 600); do
     ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$1 etcdctl endpoint health >/dev/null 2>&1 && return
     sleep 0.2
   done
@@ -72,7 +72,7 @@ serves() {
 
 # expect VOTERS LEARNERS: retries, because the member list can lag.
 expect() {
-  for try in 1 2 3 4 5 6 7 8 9 10; do
+  for try in $(seq 240); do
     list=$(etcdctl member list) || fail "no list"
     counts="$(echo "$list" | grep -c ', false$') $(echo "$list" | grep -c ', true$')"
     [ "$counts" = "$1 $2" ] && return

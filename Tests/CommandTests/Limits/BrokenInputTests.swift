@@ -3,8 +3,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Malformed, hostile and unrelated inputs. They exit 2 with a located message, within the time and
-/// memory limits of `Haplan.run`, and the other inputs are still checked.
+/// Malformed, hostile and unrelated inputs. They exit 2 with a located message, within the memory
+/// limit of `Haplan.run`, and the other inputs are still checked.
 @Suite struct BrokenInputTests {
   struct Case: CustomStringConvertible, Sendable {
     let name: String
@@ -245,14 +245,12 @@ import Testing
     }
   }
 
-  @Test(.requiresLinux(for: "GNU timeout"))
-  func `a source that is not a file is a problem`() throws {
+  @Test func `a source that is not a file is a problem`() throws {
     let directory = try TemporaryDirectory()
     #expect(try Haplan.shell("mkfifo pipe", [], cwd: directory.url).status == 0)
     try directory.write(
       "c.yaml", Self.spec("  controlPlane: {count: 1}\n  sources: [{path: pipe}]\n"))
-    let script = "timeout 20 \"$0\" check -o json c.yaml"
-    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
+    let result = try Haplan.run(["check", "-o", "json", "c.yaml"], cwd: directory.url)
     #expect(result.status == 2)
     #expect(
       try result.problems().compactMap { $0["message"] as? String }

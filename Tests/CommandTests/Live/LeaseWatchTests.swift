@@ -57,9 +57,12 @@ import Testing
     let (directory, later) = (try TemporaryDirectory(), try TemporaryDirectory())
     _ = try degraded.install(in: later)
     var cluster = RecordedCluster(3)
-    // The pods change one second after the first query, and the leases renew at once.
-    let change = "(sleep 1; cp '\(later.file("objects/pods").path)' pods) >/dev/null 2>&1 &"
-    cluster.broken = ["pods --selector tier": "cat pods; \(change) :"]
+    // The leases renew at once. The pods change within three seconds, so before the watch can end.
+    let change = Int(Date().timeIntervalSince1970) + 3
+    let laterPods = later.file("objects/pods").path
+    cluster.broken = [
+      "pods --selector tier": "if [ $(date +%s) -lt \(change) ]; then cat pods; else cat '\(laterPods)'; fi"
+    ]
     var environment = try cluster.install(in: directory)
     environment["HAPLAN_SETTLE_SECONDS"] = "4"
     let result = try Haplan.run(["can-drain", "m1"], env: environment, cwd: directory.url)
@@ -79,7 +82,7 @@ import Testing
 
   @Test func `--wait ends a request that hangs`() throws {
     var cluster = RecordedCluster(3)
-    cluster.broken = ["nodes": "exec sleep 60"]
+    cluster.broken = ["nodes": "exec sleep 600"]
     let result = try cluster.run("can-drain", "m1", "--wait", "1s")
     #expect(result.stderr.contains("timed out after 1 s") && result.status == 2, "\(result)")
   }

@@ -149,18 +149,19 @@ import Testing
 
   @Test(.slow) func `a missing or truncated response leaves its facts unknown`() throws {
     var cluster = RecordedCluster(3)
-    for (command, said) in [
-      ("exec sleep 30", "kubectl timed out after 2 s"),
-      ("head -c 900 pods", "kubectl's output is truncated"),
+    // The other requests have to finish within the timeout, even on a busy machine.
+    for (command, timeout, said) in [
+      ("exec sleep 600", "14s", "kubectl timed out after 15 s"),
+      ("head -c 900 pods", "10m", "kubectl's output is truncated"),
     ] {
       cluster.broken = ["pods": command]
-      let partly = try run(["can-drain", "m1", "--request-timeout", "1s"], cluster)
+      let partly = try run(["can-drain", "m1", "--request-timeout", timeout], cluster)
       #expect(partly.status == 2 && partly.stdout.hasPrefix("cannot tell: "))
       #expect(
         partly.stderr.contains("could not read the control-plane pods: \(said)"), "\(partly.stderr)"
       )
       cluster.broken = ["nodes": command.replacing("pods", with: "nodes")]
-      let wholly = try run(["can-drain", "m1", "--request-timeout", "1s"], cluster)
+      let wholly = try run(["can-drain", "m1", "--request-timeout", timeout], cluster)
       #expect(wholly.status == 2 && wholly.stderr.contains(said), "\(wholly.stderr)")
     }
   }

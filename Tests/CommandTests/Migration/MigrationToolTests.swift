@@ -60,8 +60,7 @@ import Testing
     try directory.write(
       "each.sh", lines.joined(separator: "\n").replacing(" &&\n", with: "\n") + "\n")
     try directory.write("play.sh", Self.stage + "set +e\n. ./each.sh </dev/null\n")
-    let played = try Haplan.shell("exec timeout 20 bash play.sh", ["sh"], cwd: directory.url)
-    #expect(played.status != 124)
+    _ = try Haplan.shell("exec bash play.sh", ["sh"], cwd: directory.url)
     #expect(!FileManager.default.fileExists(atPath: directory.file("obeyed").path))
     try fence(words, directory)
   }

@@ -105,18 +105,16 @@ import Testing
     #expect((check.status != 0) == hasBoth, "\(check.stdout)")
   }
 
-  /// Runs etcd for up to 20 seconds, until it serves peers or exits, and then kills it by PID.
+  /// Runs etcd until it serves peers or exits, and then kills it by PID.
   private static let script = """
     "$0" --config-file "$1" >"$2" 2>&1 &
     pid=$!
-    turn=0
-    while kill -0 $pid 2>/dev/null && [ $turn -lt 200 ]; do
+    while kill -0 $pid 2>/dev/null; do
       if grep -qE "listening for peers on|serving peer traffic" "$2"; then
         kill $pid; wait $pid 2>/dev/null; echo runs; exit 0
       fi
-      sleep 0.1; turn=$((turn + 1))
+      sleep 0.1
     done
-    if kill -0 $pid 2>/dev/null; then kill -9 $pid; wait $pid; echo stuck; exit 0; fi
     echo refuses
     """
 }

@@ -24,7 +24,7 @@ import Testing
       assumptions: {node: {unavailability: 0.004}, zone: {unavailability: 0.00001}}
     """
 
-  /// A variant of `long` whose search takes over a second on any machine.
+  /// A variant of `long` whose search takes many millions of steps.
   static let longest = long.replacing("external", with: "any\n  etcdEndpoints: all").replacing(
     "99.99999%", with: "99.99999999%"
   ).replacing(
@@ -73,13 +73,21 @@ import Testing
   func `progress is shown only on a terminal`() throws {
     let directory = try TemporaryDirectory()
     let request = try directory.write("request.yaml", Self.longest).path
-    // An optimized build searches a million placements per second.
-    let words =
-      "plan \(request) --search-steps \(Haplan.isOptimized ? 5_000_000 : 1_000_000) -o json"
-    let quiet = try Haplan.shell("\"$1\" \(words)", ["sh", Haplan.binary.path])
+    func command(steps: Int) -> String { "\(Haplan.binary.path) plan \(request) --search-steps \(steps) -o json" }
+    func runOnTerminal(steps: Int) throws -> Haplan.Result {
+      try Haplan.shell(#"script -qec "$0 >/dev/null" /dev/null </dev/null"#, [command(steps: steps)])
+    }
+
+    // Progress appears after a second, so a faster machine needs a longer search.
+    var steps = 250_000
+    var shown = try runOnTerminal(steps: steps)
+    while !shown.stdout.contains("searching for "), steps < 16_000_000 {
+      steps *= 2
+      shown = try runOnTerminal(steps: steps)
+    }
+
+    let quiet = try Haplan.shell(command(steps: 2 * steps), [])
     #expect(!quiet.stderr.contains("searching") && !quiet.stderr.contains("\r"))
-    let shown = try Haplan.shell(
-      "script -qec \"$1 \(words) >/dev/null\" /dev/null </dev/null", ["sh", Haplan.binary.path])
     #expect(shown.stdout.contains("searching for "), "\(shown.stdout)")
     #expect(shown.stdout.contains("% of the search limit"))
     // The progress line is erased at the end.

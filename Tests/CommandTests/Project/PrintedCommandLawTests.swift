@@ -47,8 +47,9 @@ import Testing
   ) throws {
     try directory.write("empty/.keep", "")
     let work = directory.file("work")
-    let script = "for words; do \"$0\" $words input; done 2>&1"
-    let output = try Haplan.shell(script, [Haplan.binary.path] + printers, cwd: work).stdout
+    let output = try printers.map { words in
+      try Haplan.shell("\"$0\" \(words) input 2>&1", [Haplan.binary.path], cwd: work).stdout
+    }.joined()
     for command in Self.commands(in: output) where seen.insert(command).inserted {
       let result = try Haplan.shell(
         "haplan() { \"$0\" \"$@\"; }; \(command)", [Haplan.binary.path], cwd: work)

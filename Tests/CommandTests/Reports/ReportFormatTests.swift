@@ -27,7 +27,7 @@ import Testing
   }
 
   /// The examples with faults, in groups of similar size. `check` tries the fixes of all its inputs
-  /// together, so a single run on every example would come close to the CPU time limit.
+  /// together, so a single run on every example would take longer than all groups do.
   private static let exampleGroups: [[Example]] = {
     let groupCount = 4
     let examples = Example.all.filter { $0.kind == .bad }.enumerated()
