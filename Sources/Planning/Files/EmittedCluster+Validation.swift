@@ -41,9 +41,10 @@ extension EmittedCluster {
   private var balancerObjection: String? {
     guard let tool = tools.first(where: { $0.kind != .controlPlane }) else { return nil }
     if balancers.isEmpty {
+      let count = BalancerBound(request).recommendedCount
       return
         "the plan has no machine to run \(tool.rawValue) on; pass --vip to use the control-plane nodes"
-        + (tool == .kubeVIP ? "" : ", or add machines with --load-balancers 2")
+        + (tool == .kubeVIP ? "" : ", or add machines with --load-balancers \(count)")
     }
     if isOnNodes {
       return installer == .talos

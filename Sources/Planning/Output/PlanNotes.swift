@@ -79,7 +79,9 @@ extension Plan {
     if let endpoint = request.endpoint {
       return PlanNote(.notCovered, "the load balancer behind \(endpoint)")
     }
-    return PlanNote(.notCovered, "the load balancer; pass --vip IP or --load-balancers 2")
+
+    let count = BalancerBound(request).recommendedCount
+    return PlanNote(.notCovered, "the load balancer; pass --vip IP or --load-balancers \(count)")
   }
 
   private var assumedRequirements: String? {

@@ -88,7 +88,10 @@ package enum PlanRequestSchema {
     .object(
       "The allowed number of load balancers.",
       [
-        .init("atLeast", count, "The minimum number.", example: "2"),
+        .init(
+          "atLeast", count,
+          "The minimum number (default: 0, which allows a plan without load balancers).",
+          example: "2"),
         .init("atMost", count, "The maximum number."),
         .init(
           "perZone", count,

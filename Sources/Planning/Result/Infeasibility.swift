@@ -88,9 +88,15 @@ struct Infeasibility {
   private var bindingRequirement: String {
     for index in request.survive.indices {
       var relaxed = request
-      let entry = relaxed.survive.remove(at: index)
-      if best(relaxed) != nil { return sentence(entry) }
+      relaxed.survive.remove(at: index)
+      if best(relaxed) != nil { return sentence(forGoalAt: index) }
     }
+
+    // Several goals may need more load balancers, and then it does not help to drop one.
+    if let index = request.survive.indices.first(where: BalancerBound(request).needsMoreBalancers) {
+      return sentence(forGoalAt: index)
+    }
+
     if request.unavailability != nil {
       var relaxed = request
       relaxed.unavailability = nil
@@ -107,7 +113,8 @@ struct Infeasibility {
     return "no placement within the limits meets all requirements"
   }
 
-  private func sentence(_ entry: Requirements.Survive) -> String {
+  private func sentence(forGoalAt index: Int) -> String {
+    let entry = request.survive[index]
     let what = entry.failures.described
     let zones = request.zones.count
     let fallen = entry.failures.first { $0.className == request.level }?.count ?? 0
@@ -119,6 +126,10 @@ struct Infeasibility {
         "a cluster in \(Words.counted(zones, noun)) cannot survive the loss of "
         + "\(fallen == 1 ? "either one" : "any \(fallen)"), because \(fallen == 1 ? "one of them holds" : "some \(fallen) hold") "
         + "at least half of the etcd members"
+    }
+    if BalancerBound(request).needsMoreBalancers(forGoalAt: index) {
+      let limit = Words.counted(request.balancers.atMost, "load balancer")
+      return "the limit of \(limit) is too low for the requirement \"\(what)\""
     }
     return "no placement within the limits meets the requirement \"\(what)\""
   }

@@ -34,13 +34,15 @@ struct PlacementSearch {
     self.request = request
     self.budget = budget
     groups = ZoneGroups.groups(of: request)
-    survivalTest = SurvivalTest(
-      endpoints: request.endpoints, kept: request.kept, uncountedLevels: request.crossingLevels)
+    survivalTest = SurvivalTest(for: request)
     goals = request.countableGoals
     table = UnavailabilityTable(request, groups: groups)
     changes = counting ? ChangeCount(request) : nil
     stock = MachineStock(request, groups: groups)
     choice = ServerChoice(request, groups: groups, budget: budget)
+
+    // Load balancers are placed last, so the search would otherwise try every placement of the other machines.
+    if BalancerBound(request).rulesOutRequest { return }
     if choice == nil || !request.survive.contains(where: request.lacksDomains) { run() }
   }
 

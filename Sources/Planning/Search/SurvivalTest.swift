@@ -111,3 +111,11 @@ struct SurvivalTest {
     }.min() ?? 0
   }
 }
+
+extension SurvivalTest {
+  /// Creates the test for the `countableGoals` of a request.
+  init(for request: PlanRequest) {
+    self.init(
+      endpoints: request.endpoints, kept: request.kept, uncountedLevels: request.crossingLevels)
+  }
+}

@@ -73,9 +73,12 @@ import Testing
   func `progress is shown only on a terminal`() throws {
     let directory = try TemporaryDirectory()
     let request = try directory.write("request.yaml", Self.longest).path
-    func command(steps: Int) -> String { "\(Haplan.binary.path) plan \(request) --search-steps \(steps) -o json" }
+    func command(steps: Int) -> String {
+      "\(Haplan.binary.path) plan \(request) --search-steps \(steps) -o json"
+    }
     func runOnTerminal(steps: Int) throws -> Haplan.Result {
-      try Haplan.shell(#"script -qec "$0 >/dev/null" /dev/null </dev/null"#, [command(steps: steps)])
+      try Haplan.shell(
+        #"script -qec "$0 >/dev/null" /dev/null </dev/null"#, [command(steps: steps)])
     }
 
     // Progress appears after a second, so a faster machine needs a longer search.
@@ -118,7 +121,7 @@ import Testing
       ),
       (
         ["--zones", "a,b", "--load-balancers", "1", "--survive", "1 load-balancer"],
-        "no placement within the limits meets the requirement \"1 load-balancer\"; it is possible "
+        "the limit of 1 load balancer is too low for the requirement \"1 load-balancer\"; it is possible "
           + "with 2 load balancers"
       ),
     ])
