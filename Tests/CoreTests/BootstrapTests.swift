@@ -100,6 +100,23 @@ import Testing
     #expect(text.contains("omits existing member e1,") == isReported)
   }
 
+  /// A spec may describe a plan. Only `etcdctl member list` proves which members a new one has to list.
+  @Test func `a spec does not show that a member waits to join`() throws {
+    let members = (1...3).map {
+      "{name: e\($0), peerURL: 'https://10.7.1.\($0):2380', started: \($0 != 3)}"
+    }
+    var files = Unit.etcdFiles(changing: [3: "\(Unit.list(2, 3)) \(Self.joining)"])
+    files["shop.yaml"] = """
+      name: shop
+      controlPlane: {count: 3}
+      etcd: {topology: external, members: [\(members.joined(separator: ", "))]}
+      """
+    let checked = try Checked(files: files)
+
+    #expect(checked.cluster.etcd.members.map(\.isStarted) == [true, true, false])
+    #expect(!checked.findings(in: .quorum).text.contains("omits existing"))
+  }
+
   /// A fix is offered only if the other members show the intended value.
   @Test(arguments: [
     ([3: "initial-cluster-state=New"], Fix.Safety.safe), ([3: "initial-cluster-state=fresh"], nil),

@@ -1,6 +1,7 @@
 import ClusterModel
-import FaultTolerance
 import Testing
+
+@testable import FaultTolerance
 
 /// The control plane is up while etcd has quorum, and a load balancer, an API server, a controller manager
 /// and a scheduler are left.
@@ -128,6 +129,8 @@ import Testing
     ("unknown", .unknown),
     (external("members: [{node: m1}, {node: m2}, {node: m3}]"), .stacked),
     (external("members: [{node: m1}, {node: m2}, {name: witness}]"), .mixed),
+    // The last member may run on m3 or elsewhere.
+    ("{topology: unknown, members: [{node: m1}, {node: m2}, {name: e3}]}", .unknown),
   ])
   func `the members' machines decide where etcd runs`(
     etcd: String, placement: EtcdCluster.Placement
@@ -183,6 +186,16 @@ import Testing
     #expect(assessment.figures(of: .controlPlane, among: elements) == nil)
     #expect(assessment.left(of: .controlPlane, among: elements, afterFailing: []) == nil)
     #expect(assessment.tolerance(against: .loadBalancer) == .unknown)
+  }
+
+  /// A service that is down has no cut set, which would read as surviving every failure.
+  @Test(arguments: [("vuu" as Members, nil as Int?), ("vvv", 2)])
+  func `only a control plane that is not down has a best case`(members: Members, bestCase: Int?)
+    throws
+  {
+    let assessment = try Checked("controlPlane: {count: 3}", members.spec()).assessment
+    let servers = assessment.elements(of: .apiServer)
+    #expect(assessment.bestCaseFigures(of: .controlPlane, among: servers)?.bestCase == bestCase)
   }
 
   /// Three members on machines of their own are external once the control plane is found elsewhere.
