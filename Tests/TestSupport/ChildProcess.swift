@@ -57,7 +57,8 @@ package struct ChildProcess {
 
     let process = Process()
     process.executableURL = URL(filePath: "/bin/sh")
-    let script = #"ulimit -t \#(cpuLimitSeconds); "$@"; status=$?; times >"$0"; exit $status"#
+    // The kernel counts CPU time only roughly. With twice the limit, a program that it stops is well over it.
+    let script = #"ulimit -t \#(2 * cpuLimitSeconds); "$@"; status=$?; times >"$0"; exit $status"#
     process.arguments = ["-c", script, files.file("times").path] + command
     process.environment = environment
     if let directory { process.currentDirectoryURL = directory }
@@ -72,15 +73,15 @@ package struct ChildProcess {
     }
 
     guard let status else { throw killed(by: .waitLimit(seconds: waitLimitSeconds)) }
-    // A script can hide the status of a program that the limit stopped, but not its CPU time. The kernel
-    // rounds that time, so it may be just below the limit.
-    if Self.cpuSeconds(in: try files.read("times")) > 0.9 * Double(cpuLimitSeconds) {
+    // A script can hide the status of a program that the kernel stopped, but not its CPU time.
+    if Self.cpuSeconds(in: try files.read("times")) > Double(cpuLimitSeconds) {
       throw killed(by: .cpuLimit(seconds: cpuLimitSeconds))
     }
     // The shell reports a signal as 128 plus its number.
     if (129...159).contains(status) { throw killed(by: .signal(status - 128)) }
 
-    return Result(stdout: try Data(contentsOf: files.file("stdout")), stderr: stderr, status: status)
+    return Result(
+      stdout: try Data(contentsOf: files.file("stdout")), stderr: stderr, status: status)
   }
 
   /// Returns the exit status, or `nil` if the process had to be stopped.

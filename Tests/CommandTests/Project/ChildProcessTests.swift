@@ -29,9 +29,9 @@ import Testing
   @Test(arguments: ["while :; do :; done", "sh -c 'while :; do :; done' | cat; exit 0"])
   func `a busy program is stopped, even if a script ignores its status`(script: String) {
     var process = shell(script)
-    process.cpuLimitSeconds = 1
+    process.cpuLimitSeconds = 2
 
-    #expect(causeOfDeath(process) == .cpuLimit(seconds: 1))
+    #expect(causeOfDeath(process) == .cpuLimit(seconds: 2))
   }
 
   @Test func `a program that waits forever is stopped`() {

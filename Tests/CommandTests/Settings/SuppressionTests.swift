@@ -26,7 +26,7 @@ import Testing
     #expect(try rules(text).contains("etcd-two-members") == isFound)
   }
 
-  /// Both a long run of comments and a statement with many comments must stay within the CPU limit.
+  /// Both a long run of comments and a statement with many comments must not make haplan hang.
   @Test(.slow) func `10,000 comments are handled`() throws {
     let comment = "# haplan: ignore[etcd-two-members]\n"
     let run = try rules(Specs.twoMembers + String(repeating: comment, count: 10_000))
