@@ -30,7 +30,25 @@ show_modules() {
   done
 }
 
+# Usage: compiler_warnings LOG... Prints the warnings in these build logs, and fails if there is none.
+# A warning inside a macro has a line number, but no file name.
+compiler_warnings() {
+  grep -ahs ':[0-9][0-9]*: .*warning: ' "$@" | sort -u | grep -a .
+}
+
+# Usage: reject_warnings LOG... Fails if a build had a warning. The compiler's own option for that would
+# change the build's flags, and so compile everything again.
+reject_warnings() {
+  compiler_warnings "$@" >&2 || return 0
+  echo "CI treats these compiler warnings as errors" >&2
+
+  # The next build has to compile these files again, or it would pass without a fix.
+  cat "$@" 2>/dev/null | grep -ao '/[^:]*\.swift:[0-9]' | sed 's/:[0-9]$//' | sort -u | tr '\n' '\0' | xargs -0 touch -c
+  return 2
+}
+
 # Usage: swift_build LOG OPTION... Builds, and prints the compiler's messages if the build fails.
+# With HAPLAN_STRICT, a warning fails it too.
 swift_build() (
   log=$1
   shift
@@ -38,7 +56,11 @@ swift_build() (
     grep -av '^\[[0-9]*/[0-9]*\] ' "$log" >&2
     exit 2
   fi
-  if grep -aq '\.swift:[0-9:]* .*warning: ' "$log"; then echo "compiler warnings are in $log" >&2; fi
+  if [ -n "${HAPLAN_STRICT:-}" ]; then
+    reject_warnings "$log"
+  elif compiler_warnings "$log" >/dev/null; then
+    echo "compiler warnings are in $log" >&2
+  fi
 )
 
 # Copies Swift Testing's output without the tests that started, passed or were skipped, and reports
@@ -79,16 +101,19 @@ swift_test() (
   shift
   # On macOS, Swift Testing would otherwise use other symbols than show_failures expects.
   export SWT_SF_SYMBOLS_ENABLED=0
-  logged "$log" show_failures swift test --skip-build --disable-xctest "$@" && exit
+  set -- swift test --skip-build --disable-xctest "$@"
+  # A shard names a file for the CPU time of each suite.
+  [ -z "${suite_times:-}" ] || set -- Tools/time-suites "$suite_times" "$@"
+  logged "$log" show_failures "$@" && exit
   status=$?
-  echo "the tests failed; the full log is in $log"
+  echo "the tests failed${HAPLAN_SLICE:+ with --slice ${HAPLAN_SLICE%/*}}; the full log is in $log"
   exit $status
 )
 
 # Usage: summarize_tests LOG... Prints one line about the skipped tests of runs that passed, and the total.
 # Swift Build runs each test target separately, so one log may have several results.
 summarize_tests() {
-  awk -v sampled="$([ -n "${HAPLAN_SLOW_TESTS:-}" ] || echo yes)" '
+  awk -v sampled="$([ -n "${HAPLAN_SLOW_TESTS:-}" ] || echo yes)" -v slice="${HAPLAN_SLICE:-}" '
     /^✔ Test run with / { total += $5 }
     /^➜ Test / { skipped++ }
     /^➜ .* skipped: "requires / {
@@ -100,7 +125,8 @@ summarize_tests() {
       line = "skipped " tests(skipped) (missing ? " (missing: " missing ")" : "")
       if (sampled) print line ", the command tests and most cases of each law; bin/test --all runs them"
       else if (skipped) print line
-      print "passed: " tests(total - skipped)
+      sub("/", " of ", slice)
+      print "passed: " tests(total - skipped) (slice ? ", with slice " slice " of each law" : "")
     }' "$@"
 }
 

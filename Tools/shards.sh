@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Runs built tests in several processes. The caller sets `scratch` to the build directory, and `options` to
+# Runs built tests in several processes. The caller sets `scratch` to a directory for the logs, and `options` to
 # the options of the build.
 # Each shard uses `swift test`, because the test executables differ between build systems and platforms.
 # shellcheck disable=SC2154
@@ -15,7 +15,7 @@ start_shard() {
 
   (
     status=0
-    export progress_step=2000
+    export progress_step=2000 suite_times="$scratch/$name.cpu"
     results=$(swift_test "$log" --ignore-lock --no-parallel "${options[@]}" "$@") || status=$?
     [ -z "$results" ] || printf '%s\n' "$results"
     # A runner that exits early with status 0 has not run every test.
@@ -38,7 +38,7 @@ wait_for_start() {
 # Many command tests wait for a server or a timeout, so there are more shards than cores.
 start_command_shards() {
   local letters
-  for letters in A-D E-L M-Q R '^A-R'; do
+  for letters in A-D E-L M-R S '^A-S'; do
     start_shard "commands-$letters" --filter "^CommandTests\.[$letters]"
   done
 }

@@ -1,10 +1,13 @@
-# Runs .ci/run on every change, and publishes the files of bin/release for Linux and macOS on a version tag.
+# Runs .ci/run on every change, and the complete tests weekly and on a version tag. On that tag, it also publishes
+# the files of bin/release for Linux and macOS.
 name: ci
 on:
   pull_request:
   push:
     branches: [main]
     tags: ["v*"]
+  schedule:
+    - cron: "17 3 * * 1"
 permissions:
   contents: read
 env:
@@ -26,6 +29,21 @@ jobs:
         run: |
           git config --global --add safe.directory "$PWD"
           .ci/run
+  complete:
+    if: github.event_name == 'schedule' || github.ref_type == 'tag'
+    runs-on: ubuntu-latest
+    container: {image: "swift:6.2-bookworm", options: --privileged}
+    steps:
+      - uses: actions/checkout@v5
+      - name: Install micromamba
+        run: |
+          apt-get update -q
+          apt-get install -y -q curl bzip2
+          curl -fsSL https://micro.mamba.pm/api/micromamba/linux-64/latest | tar xj -C /usr/local bin/micromamba
+      - name: Test every case on the optimized build
+        run: |
+          git config --global --add safe.directory "$PWD"
+          HAPLAN_STRICT=1 bin/test --all
   macos:
     runs-on: macos-26
     steps:
@@ -93,9 +111,9 @@ jobs:
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           Tools/Packaging/verify dist
   publish:
-    needs: [test, macos, verify]
+    needs: [test, complete, macos, verify]
     # Waits for the macOS packages, but publishes without them if their job fails. `verify` runs only for a tag.
-    if: ${{ !cancelled() && needs.test.result == 'success' && needs.verify.result == 'success' }}
+    if: ${{ !cancelled() && needs.test.result == 'success' && needs.complete.result == 'success' && needs.verify.result == 'success' }}
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -77,10 +77,12 @@ import Testing
 
   @Test(.slow) func `the properties hold for random fragments`() throws {
     var random = SeededRandom(20_261_218)
-    for _ in 0..<400 {
-      let parts = try (0..<Int.random(in: 1...4, using: &random)).map {
-        try FragmentLine(Self.part(&random), number: $0)
-      }
+    let cases = (0..<400).map { _ in
+      (0..<Int.random(in: 1...4, using: &random)).map { _ in Self.part(&random) }
+    }
+
+    for lines in cases.sliced {
+      let parts = try lines.enumerated().map { try FragmentLine($1, number: $0) }
       try Self.checkOrder(parts)
       try Self.checkRepeats(parts)
     }

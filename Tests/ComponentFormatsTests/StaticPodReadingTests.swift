@@ -17,7 +17,7 @@ import Testing
     DocumentProperties.checkEdits(of: example.input)
   }
 
-  @Test(.slow, arguments: StaticPodReadingTests.cases)
+  @Test(.slow, arguments: StaticPodReadingTests.cases.sliced)
   func `a truncated file does not crash`(_ example: ReadingCase) {
     DocumentProperties.checkTruncations(of: example.input)
   }

@@ -8,7 +8,7 @@ import Testing
 @Suite struct AdviceTests {
   @Test func `tolerance over a subset of machines matches brute force`() {
     var compared = 0
-    for round in 0..<Sample.rounds(200) {
+    for round in (0..<Sample.rounds(200)).sliced {
       var random = SeededRandom(UInt64(round + 7_000))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))
@@ -70,7 +70,7 @@ import Testing
   /// `Improvement` skips the search in racks if the goals need another zone, which must lose no option.
   @Test(.slow) func `a search in racks cannot make two zones enough`() throws {
     var compared = 0
-    for round in 0..<Sample.rounds(40) {
+    for round in (0..<Sample.rounds(40)).sliced {
       var random = SeededRandom(UInt64(round))
       let nodes = (0..<random.pick([3, 4, 5])).map { index in
         "{name: m\(index), domains: {zone: z\(index % 2), rack: r\(random.number(1...2))}}"

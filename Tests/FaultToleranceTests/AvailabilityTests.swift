@@ -18,7 +18,7 @@ import Testing
     throws
   {
     var known = 0
-    for round in stride(from: quarter, to: Self.rounds, by: 4) {
+    for round in stride(from: quarter, to: Self.rounds, by: 4).sliced {
       var random = SeededRandom(UInt64(round + 900_000))
       let sketch = Sketch(from: &random)
       let assumed = Assumed(of: sketch, &random)
@@ -34,7 +34,7 @@ import Testing
         known += 1
       }
     }
-    #expect(known > Self.rounds / 2)
+    #expect(Sample.isPartial || known > Self.rounds / 2)
   }
 
   private func compare(_ found: Availability, _ truth: WeightedFailureSets.Figures, _ place: String)

@@ -12,7 +12,7 @@ import Testing
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? Sample.rounds(1_000) : 10_000
 
   @Test(arguments: (0..<4).sampled) func `every figure matches brute force`(of quarter: Int) {
-    for round in stride(from: quarter, to: Self.rounds, by: 4) {
+    for round in stride(from: quarter, to: Self.rounds, by: 4).sliced {
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))
@@ -43,7 +43,7 @@ import Testing
   /// declared ones.
   @Test(.slow) func `observed and assumed machines match declared ones`() {
     var count = 0
-    for round in 0..<(Self.rounds / 2) {
+    for round in (0..<(Self.rounds / 2)).sliced {
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       // Addresses of unlisted machines would count as additional machines.
@@ -68,13 +68,13 @@ import Testing
         }
       }
     }
-    #expect(count > Self.rounds / 10)
+    #expect(Sample.isPartial || count > Self.rounds / 10)
   }
 
   /// Covers simultaneous failures of two types, with and without a drained node.
   @Test func `combined failures match brute force`() {
     var count = 0
-    for round in 0..<(Self.rounds / 3) {
+    for round in (0..<(Self.rounds / 3)).sliced {
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))

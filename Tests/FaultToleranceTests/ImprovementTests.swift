@@ -31,10 +31,13 @@ import Testing
 
   @Test(.slow) func `the number of changes matches an exhaustive search`() throws {
     var random = SeededRandom(20)
-    var (changed, compared) = (0, 0)
-    for round in 0..<Self.count {
+    let cases = (0..<Self.count).map { round in
       let start = Self.sketch(&random)
-      let goal = Self.goals[random.number(0...(start.hasBalancers ? 5 : 4))]
+      return (round, start, Self.goals[random.number(0...(start.hasBalancers ? 5 : 4))])
+    }
+
+    var (changed, compared) = (0, 0)
+    for (round, start, goal) in cases.sliced {
       let assessment = Assessment(cluster(Self.spec(start)))
       let asked = Requirements.Survive(
         failures: goal.entry, service: .controlPlane, span: Span(FileID(0), 0, 0))
@@ -61,7 +64,9 @@ import Testing
       #expect(isKept(Self.applied(best.changes, to: start)), "\(about): \(best.changes)")
       changed += 1
     }
-    #expect(changed > Self.count / 3 && compared > Self.count / 4, "\(changed), \(compared)")
+    #expect(
+      Sample.isPartial || changed > Self.count / 3 && compared > Self.count / 4,
+      "\(changed), \(compared)")
   }
 
   /// Returns a cluster with one to three zones and at most three machines of each kind per zone.

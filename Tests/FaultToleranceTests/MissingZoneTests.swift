@@ -8,7 +8,7 @@ import Testing
 @Suite struct MissingZoneTests {
   @Test func `a row is an upper bound if some zone assignment lowers it`() {
     var (bounds, others) = (0, 0)
-    for round in 0..<300 {
+    for round in (0..<300).sliced {
       if Sample.hasEnough(bounds, others) { break }
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)

@@ -46,7 +46,7 @@ import Testing
 
   @Test(.slow) func `outcomes of failures match the simulator`() {
     var down = 0
-    for round in 0..<Self.rounds {
+    for round in (0..<Self.rounds).sliced {
       var it = Case(round)
       let failed = it.failures()
       let outcomes = it.assessment.outcomes(afterFailing: Self.elements(failed))
@@ -57,7 +57,7 @@ import Testing
       for outcome in outcomes { check(outcome, after, "\(place), \(outcome)") }
       down += outcomes.count { $0.status == .down }
     }
-    #expect(down > Self.rounds && down < 5 * Self.rounds)
+    #expect(Sample.isPartial || down > Self.rounds && down < 5 * Self.rounds)
   }
 
   /// Checks the outcome's explanations against the simulator.
@@ -87,7 +87,7 @@ import Testing
   /// Assigns zones and nodes to two or three sides at random.
   @Test(.slow) func `outcomes of partitions match the simulator`() {
     var (split, shared) = (0, 0)
-    for round in 0..<Self.rounds {
+    for round in (0..<Self.rounds).sliced {
       var it = Case(round)
       let simulator = Simulator(sketch: it.sketch)
       let kind = it.random.chance(0.6) ? "zone" : "node"
@@ -112,6 +112,6 @@ import Testing
       split += both.isEmpty ? 1 : 0
       shared += both.isEmpty ? 0 : 1
     }
-    #expect(split > 50 && shared > 50)
+    #expect(Sample.isPartial || split > 50 && shared > 50)
   }
 }

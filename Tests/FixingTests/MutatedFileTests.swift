@@ -20,7 +20,7 @@ struct MutatedFileTests {
   }
 
   @Test(.slow) func `fixes preserve comments and formatting`() throws {
-    for seed in 0..<Self.count {
+    for seed in (0..<Self.count).sliced {
       var random = SeededRandom(seed)
       guard !random.oneIn(4) else {
         try expectFixed(MutatedFile(random.pick(TextFault.all), random), "seed \(seed)")

@@ -10,7 +10,7 @@ import Testing
   @Test(arguments: (0..<2 as Range<UInt64>).sampled)
   func `requirements that can be met one at a time are met together`(shard: UInt64) {
     var solved = 0
-    for seed in (0..<60 as Range<UInt64>).map({ $0 * 2 + shard }).sampled {
+    for seed in (0..<60 as Range<UInt64>).map({ $0 * 2 + shard }).sampled.sliced {
       if Sample.hasEnough(solved) { break }
       let cluster = LayeredCluster(seed: seed)
       guard !cluster.meetsRequirements(cluster.machines) else { continue }

@@ -10,7 +10,9 @@ import Testing
 @Suite struct SuppressionConflictTests {
   /// Returns the conflicts of an edit that inserts a line at the start of a description.
   private func conflicts(ofInserting line: String) throws -> [String] {
-    let directory = try TemporaryDirectory(files: ["shop.yaml": "masters: [m1, m2]\netcd: stacked\n"])
+    let directory = try TemporaryDirectory(files: [
+      "shop.yaml": "masters: [m1, m2]\netcd: stacked\n"
+    ])
     var options = Options()
     options.paths = [directory.url.path]
     let before = FixState(Reading.gather(options), options: options, reading: nil)

@@ -28,7 +28,7 @@ import Testing
   }()
 
   @Test(.slow) func `extreme numbers in the recorded cases do not crash`() throws {
-    for seed in 0..<400 {
+    for seed in (0..<400).sliced {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(random.pick(AnswerTests.cases.filter { !$0.files.isEmpty }).files)
       let count = file.text.split(whereSeparator: \.isASCIIDigit).count
@@ -40,7 +40,7 @@ import Testing
 
   @Test func `extreme numbers in the examples do not crash`() throws {
     try #require(!Self.examples.isEmpty)
-    for seed in 0..<Sample.rounds(60) {
+    for seed in (0..<Sample.rounds(60)).sliced {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(Self.examples)
       let text = try String(contentsOf: file, encoding: .utf8)
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(.slow) func `very long input does not crash`() throws {
-    for seed in 0..<12 {
+    for seed in (0..<12).sliced {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(Self.examples)
       let text = try String(contentsOf: file, encoding: .utf8)

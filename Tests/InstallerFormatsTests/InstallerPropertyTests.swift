@@ -14,7 +14,7 @@ import Testing
     DocumentProperties.checkEdits(of: example.input)
   }
 
-  @Test(.slow, arguments: cases)
+  @Test(.slow, arguments: cases.sliced)
   func `a truncated file does not crash`(_ example: ReadingCase) {
     DocumentProperties.checkTruncations(of: example.input)
   }

@@ -20,8 +20,8 @@ struct RandomRequestTests {
   func random() {
     var generator = SeededRandom(20_261_125)
     var feasible = 0
-    for number in 0..<Self.count {
-      let request = Self.request(&generator)
+    let requests = (0..<Self.count).map { _ in Self.request(&generator) }
+    for (number, request) in requests.enumerated().sliced {
       let naive = NaivePlanner(request: request).best()
       let plan = Plan(request)
       #expect(plan.isProven)
@@ -33,14 +33,14 @@ struct RandomRequestTests {
       }
     }
     // The sample must include both feasible and infeasible requests.
-    #expect(feasible > Self.count / 4 && feasible < Self.count)
+    #expect(TestSupport.Sample.isPartial || feasible > Self.count / 4 && feasible < Self.count)
   }
 
   @Test("the fewest changes to an existing cluster match")
   func fewestChanges() throws {
     var generator = SeededRandom(20)
     var changed = 0
-    let count = TestSupport.Sample.isPartial ? 6 : Self.count
+    let count = TestSupport.Sample.isQuick ? 6 : Self.count
     for number in 0..<count {
       var request = Self.request(&generator)
       request.unavailability = nil

@@ -37,7 +37,7 @@ import Testing
   }
 
   /// A YAML, INI or text block that starts with a comment such as `# cluster.yaml` is saved as that file.
-  @Test(arguments: Sample.isPartial ? ["README.md"] : Manual.pages)
+  @Test(arguments: Sample.isQuick ? ["README.md"] : Manual.pages)
   func `console blocks match the real output`(_ page: String) throws {
     let url = Haplan.root.appending(path: page)
     let lines = try String(contentsOf: url, encoding: .utf8).components(separatedBy: "\n")

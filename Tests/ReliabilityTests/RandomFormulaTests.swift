@@ -36,7 +36,7 @@ struct RandomFormulaTests {
 
   static let batchSize = 100
 
-  @Test(.slow, arguments: 0..<24)
+  @Test(.slow, arguments: (0..<24).sliced)
   func resultsMatchBruteForce(batch: Int) throws {
     for seed in (batch * Self.batchSize)..<((batch + 1) * Self.batchSize) {
       let it = try Case(seed: seed)

@@ -24,7 +24,7 @@ struct ExampleTests {
   /// Every example, or in a sample the first bad example of each rule outside the core.
   static let cases = Catalog.rules.flatMap { rule -> [Case] in
     let all = rule.about.examples.indices.map { Case(about: rule.about, number: $0) }
-    let isSampled = Sample.isPartial && !core.contains(rule.about.category)
+    let isSampled = Sample.isQuick && !core.contains(rule.about.category)
     return isSampled ? Array(all.filter { $0.example.verdict == .bad }.prefix(1)) : all
   }
 

@@ -38,7 +38,8 @@ private enum Systemd {
   static func unquote(_ line: String) throws -> [String] {
     // systemd does not quote `#`, which would start a comment in bash.
     let words = line.replacing("#", with: "\u{E000}")
-    let output = try run(["/bin/bash", "--norc", "-c", "printf '%s\\0' \(words)"], environment: [:])
+    let output = try run(
+      ["/bin/bash", "--norc", "-c", "printf '%s\\0' \(words)"], environment: [:])
     return output.standard.split(separator: "\0", omittingEmptySubsequences: false)
       .dropLast().map { String($0).replacing("\u{E000}", with: "#") }
   }

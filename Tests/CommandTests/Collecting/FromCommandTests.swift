@@ -33,7 +33,8 @@ import Testing
   func aFailingCommandIsNamed(command: String, message: String) throws {
     let timeout = message.hasPrefix("timed out") ? "1s" : "10m"
     let result = try check(
-      ["members", "--from-command", command, "--request-timeout", timeout], in: TemporaryDirectory())
+      ["members", "--from-command", command, "--request-timeout", timeout], in: TemporaryDirectory()
+    )
     let text = result.stdout + result.stderr
     #expect(result.status == 2)
     #expect(text.contains("command:cat") && text.contains(message), "\(text)")

@@ -22,7 +22,7 @@ import Testing
     #expect(compared.allSatisfy { $0["change"] as? String == "same" })
   }
 
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `a clean checkout of an example has no difference`(_ example: Example) throws {
     try FileManager.default.copyItem(
       at: Haplan.root.appending(path: example.path), to: directory.file("example"))

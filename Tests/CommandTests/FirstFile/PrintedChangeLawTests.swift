@@ -83,7 +83,7 @@ import Testing
 
   @Test func `the edited file has the printed changes and no others`() throws {
     var count = 0
-    for seed in (0..<UInt64(120)).sampled(every: 10) {
+    for seed in (0..<UInt64(120)).sampled(every: 10).sliced {
       let directory = try TemporaryDirectory()
       let text = Self.spec(seed: seed)
       try directory.write("cluster.yaml", text)

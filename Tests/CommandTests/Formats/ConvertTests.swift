@@ -32,7 +32,7 @@ import Testing
   }
 
   /// The size of etcd's database is an observation, which a spec does not record.
-  @Test(.slow, arguments: Example.all.filter { $0.name != "etcd-space" })
+  @Test(.slow, arguments: Example.all.filter { $0.name != "etcd-space" }.sliced)
   func `the converted spec gives the same table`(_ example: Example) throws {
     let converted = try Haplan.run(["convert", example.path])
     #expect(converted.status == 0, "\(converted.stderr)")
@@ -63,7 +63,6 @@ import Testing
     #expect(try table(["."], cwd: directory.url) == table(["-"], text: converted), "\(converted)")
   }
 
-  /// The conversion must finish within the CPU limit of a run.
   @Test(.slow) func `1,000 nodes are converted`() throws {
     let spec = Specs.spec(named: "big", "controlPlane: {count: 1000}", "etcd: stacked")
     let converted = try Haplan.run(["convert", "-"], text: spec)

@@ -14,7 +14,7 @@ import Testing
   @Test(.slow) func `a template is reported at its first delimiter`() throws {
     let directory = try TemporaryDirectory()
     #expect(Self.files.count > 100)
-    for (example, path) in Self.files {
+    for (example, path) in Self.files.sliced {
       let text = try String(contentsOf: example.url.appendingPathComponent(path), encoding: .utf8)
       let name = (path as NSString).lastPathComponent
       try directory.write(name, "{% if ha %}\n\(text)\n{% endif %}\n")
@@ -29,7 +29,7 @@ import Testing
 
   @Test(.slow) func `a truncated file is read or gets a located error`() throws {
     let directory = try TemporaryDirectory()
-    for (example, path) in Self.files {
+    for (example, path) in Self.files.sliced {
       let bytes = try Data(contentsOf: example.url.appendingPathComponent(path))
       let name = (path as NSString).lastPathComponent
       for part in [3, 5] {

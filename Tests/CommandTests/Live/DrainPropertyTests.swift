@@ -45,7 +45,7 @@ import Testing
     machine.isInService = false
   }
 
-  @Test(.slow, arguments: Distribution.allCases.enumerated().map { ($1, UInt64($0)) })
+  @Test(.slow, arguments: Distribution.allCases.enumerated().map { ($1, UInt64($0)) }.sliced)
   func `the answer is never yes if quorum would be lost`(
     _ distribution: Distribution, seed: UInt64
   ) throws {

@@ -61,7 +61,8 @@ import Testing
     let change = Int(Date().timeIntervalSince1970) + 3
     let laterPods = later.file("objects/pods").path
     cluster.broken = [
-      "pods --selector tier": "if [ $(date +%s) -lt \(change) ]; then cat pods; else cat '\(laterPods)'; fi"
+      "pods --selector tier":
+        "if [ $(date +%s) -lt \(change) ]; then cat pods; else cat '\(laterPods)'; fi"
     ]
     var environment = try cluster.install(in: directory)
     environment["HAPLAN_SETTLE_SECONDS"] = "4"

@@ -5,7 +5,8 @@ import Testing
 
 /// Reads the output of `plan --emit` back with haplan.
 @Suite(.slow) struct EmitTests {
-  @Test func `the test plans cover every kind`() throws {
+  @Test(.disabled(if: Sample.isPartial, "a slice has only some of the plans"))
+  func `the test plans cover every kind`() throws {
     let plans = try EmittedPlan.all.get()
     #expect(plans.count >= 60)
     #expect(Set(plans.map(\.title)).count >= 35)
@@ -99,7 +100,7 @@ import Testing
         }
       }
     }
-    #expect(count > 1000)
+    Sample.expectCases(count, atLeast: 1001)
   }
 
   @Test func `specified names and addresses are used`() throws {

@@ -27,13 +27,15 @@ import Testing
     _ name: String, word: String, by judge: (String) throws -> Verdict
   ) throws {
     let files = try Self.files(name)
-    #expect(files.count >= 20)
+    Sample.expectCases(files.count, atLeast: 20)
     var seen: Set<String> = []
     for file in files where seen.insert(file.text).inserted {
       let verdict = try judge(file.text)
       #expect(verdict.accepts, "\(file.title): \(verdict.output)")
     }
-    let first = try #require(files.first).text
+
+    // A slice may have no file for this program.
+    guard let first = files.first?.text else { return }
     #expect(first.contains(word))
     #expect(try !judge(first.replacing(word, with: "no-\(word)")).accepts)
   }
@@ -174,6 +176,6 @@ import Testing
       let variables = (read["_meta"] as? [String: Any])?["hostvars"] as? [String: Any]
       #expect(variables?.count ?? 0 > 0)
     }
-    #expect(texts.count >= 6)
+    Sample.expectCases(texts.count, atLeast: 6)
   }
 }

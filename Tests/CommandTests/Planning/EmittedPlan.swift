@@ -1,6 +1,7 @@
 import CommandTestSupport
 import Foundation
 import TestSupport
+import Testing
 
 /// A plan that haplan has emitted for a set of tools into its own directory.
 final class EmittedPlan: Sendable, CustomStringConvertible {
@@ -36,14 +37,19 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
     try String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8)
   }
 
-  /// Emits a plan, or returns `nil` if the request is infeasible.
+  /// Emits a plan, or returns `nil` if haplan proves that the request is infeasible.
   init?(_ title: String, words: [String], text: String, tools: [String]) throws {
     self.title = title
     self.tools = tools
     request = text
     directory = try Self.top.get().file(UUID().uuidString)
-    spec = try Haplan.run(["plan"] + words, text: text).stdout
-    guard !spec.isEmpty else { return nil }
+
+    let planning = try Haplan.run(["plan"] + words, text: text)
+    if planning.status == 1, planning.stdout.isEmpty { return nil }
+    // Any other failure, such as a search that stops at its limit, does not prove that there is no plan.
+    try #require(!planning.stdout.isEmpty, "\(title): \(planning.stderr)\(text)")
+
+    spec = planning.stdout
     result = try Haplan.run(
       ["plan"] + words + [
         "--emit", tools.joined(separator: ","), "--output-folder", directory.path,
@@ -79,12 +85,13 @@ extension EmittedPlan {
         cases += own.map { ([installer] + $0, $1 + ["--topology", topology]) }
       }
     }
-    return try ["10.4.0.", "fd00:4::"].flatMap { net in
+    let requests = ["10.4.0.", "fd00:4::"].flatMap { net in cases.map { (net, $0.words, $0.tools) }
+    }
+    return try requests.sliced.map { net, words, tools in
       let servers = (1...8).map { "  - {name: s\($0), ip: '\(net)\($0)', rack: r\($0 % 3)}\n" }
       let text = "name: lab\nvip: '\(net)99'\nservers:\n" + servers.joined()
-      return try cases.compactMap {
-        try EmittedPlan("\(net) \($0.words)", words: ["-"] + $0.words, text: text, tools: $0.tools)
-      }
+      let plan = try EmittedPlan("\(net) \(words)", words: ["-"] + words, text: text, tools: tools)
+      return try #require(plan, "\(net) \(words) is infeasible")
     }
   }
 
@@ -151,35 +158,34 @@ extension EmittedPlan {
         try? FileManager.default.removeItem(at: directory.url)
       }
     }
-    var plans: [EmittedPlan] = []
-    func add(_ title: String, _ words: [String], _ text: String, balancers: Bool, _ turn: Int)
-      throws
-    {
+    var requests: [(title: String, words: [String], text: String, tools: [String])] = []
+    func add(_ title: String, _ words: [String], _ text: String, balancers: Bool, _ turn: Int) {
       let able = choices.filter { choice in
         balancers || !choice.contains { ["haproxy", "nginx", "keepalived"].contains($0) }
       }
-      let plan = try EmittedPlan(title, words: words, text: text, tools: able[turn % able.count])
-      if let plan { plans.append(plan) }
+      requests.append((title, words, text, able[turn % able.count]))
     }
     for (number, request) in settled.enumerated() {
       let hasBalancers = request.words.contains("--load-balancers")
       for turn in 0..<3 {
-        try add(request.title, request.words, "", balancers: hasBalancers, number + turn)
+        add(request.title, request.words, "", balancers: hasBalancers, number + turn)
       }
     }
     for name in ["three-zones", "five-zones"] {
       for turn in 0..<3 {
-        try add(
+        add(
           name, ["examples/good/\(name)/cluster.yaml"], "", balancers: true, turn)
       }
     }
     var random = RandomRequests(random: SeededRandom(6))
     for number in 0..<40 {
       let request = random.next()
-      try add(
+      add(
         "random \(number)", ["-"], request.text, balancers: request.hasBalancers, number)
     }
-    return plans
+    return try requests.sliced.compactMap { title, words, text, tools in
+      try EmittedPlan(title, words: words, text: text, tools: tools)
+    }
   }
 }
 

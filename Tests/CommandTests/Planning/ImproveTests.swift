@@ -157,7 +157,7 @@ import Testing
   }
 
   /// Every single point of failure gets advice, in any input format.
-  @Test(.slow, arguments: Example.all.filter { $0.kind == .bad })
+  @Test(.slow, arguments: Example.all.filter { $0.kind == .bad }.sliced)
   func `every bad example has an answer`(_ example: Example) throws {
     let report = try Haplan.run(["improve", "-o", "json", example.path]).json()
     for cluster in try #require(report["clusters"] as? [[String: Any]]) {

@@ -69,7 +69,7 @@ import Testing
     return outcome
   }
 
-  @Test(arguments: Array(0..<12).sampled)
+  @Test(arguments: Array(0..<12).sampled.sliced)
   func `form, order and names change neither cost nor tolerance`(seed: Int) throws {
     let servers = Self.servers(seed: seed)
     let expected = try Self.outcome(of: Self.forms(servers)[0])
@@ -81,7 +81,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Array(0..<8).sampled)
+  @Test(arguments: Array(0..<8).sampled.sliced)
   func `the steps of --from arrive at the printed plan, and keep every flag`(seed: Int) throws {
     let servers = Self.servers(seed: seed)
     let flags = ["etcd-cafile: /pki/ca.crt", "audit-log-maxage: ", "quota-backend-bytes: "]

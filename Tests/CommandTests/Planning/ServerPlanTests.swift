@@ -55,7 +55,7 @@ import Testing
 
   @Test func `the files have the planned tolerance, with or without the spec`() throws {
     let plans = try EmittedPlan.complete.get()
-    #expect(plans.count == 100)
+    #expect(Sample.isPartial || plans.count == 100)
     for plan in plans {
       let planned = try Haplan.run(["table", "-", "-o", "json"], text: plan.spec).clusters().first
       let bare = try TemporaryDirectory()

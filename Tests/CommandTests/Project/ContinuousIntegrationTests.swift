@@ -39,8 +39,8 @@ import Testing
       """)
 
     let script = """
-      chmod +x bin/* && mkdir -p .build/all && ln -s "$0/Tools" Tools &&
-        PATH="$PWD/bin:$PATH" HAPLAN_LINT=1 Tools/test-all
+      chmod +x bin/* && mkdir -p .build && ln -s "$0/Tools" Tools &&
+        PATH="$PWD/bin:$PATH" HAPLAN_LINT=1 HAPLAN_STRICT=1 HAPLAN_SLICE=1/11 Tools/test-all
       """
     return try Haplan.shell(script, [Haplan.root.path], cwd: directory.url)
   }
@@ -56,12 +56,36 @@ import Testing
     #expect(result.stderr.contains("running the tests") == bothPass)
   }
 
+  @Test(arguments: [
+    ("$PWD/A.swift:3:5: warning: variable x was never used", true),
+    ("macro expansion #require:1:22: warning: the value is never nil", true),
+    ("[1/9] Compiling Rules Warning.swift", false),
+  ])
+  func `a compiler warning stops the run`(line: String, isWarning: Bool) throws {
+    let result = try runAllTests(lint: "true", build: "echo \"\(line)\"")
+
+    #expect((result.status != 0) == isWarning, "\(result.stderr)")
+    #expect(result.stderr.contains("CI treats these compiler warnings as errors") == isWarning)
+  }
+
+  @Test func `a file with a warning is compiled again by the next build`() throws {
+    let directory = try TemporaryDirectory(files: ["A.swift": "", "B.swift": ""])
+    try directory.write("log", "\(directory.url.path)/A.swift:3:5: warning: unused\n")
+    let script = """
+      touch -t 200001010000 *.swift && touch -t 200101010000 built && . "$0"
+      reject_warnings log missing.log || find . -name '*.swift' -newer built
+      """
+    let functions = Haplan.root.appending(path: "Tools/progress.sh").path
+
+    #expect(try Haplan.shell(script, [functions], cwd: directory.url).stdout == "./A.swift\n")
+  }
+
   /// Without a status function such as `cancelled()`, GitHub requires every job in `needs` to pass.
   @Test func `a release requires the Linux jobs to pass, but not the macOS job`() throws {
     let job = commands(in: try text(of: ".github/workflows/ci.yml")).drop { $0 != "publish:" }
     let condition = job.first { $0.hasPrefix("if: ") } ?? ""
     #expect(condition.contains("!cancelled()") && !condition.contains("macos"))
-    for name in ["test", "verify"] {
+    for name in ["test", "complete", "verify"] {
       #expect(condition.contains("&& needs.\(name).result == 'success'"))
     }
   }

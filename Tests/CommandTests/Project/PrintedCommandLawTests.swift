@@ -62,13 +62,13 @@ import Testing
   @Test func `no printed command is a usage error`() throws {
     var seen: Set<String> = []
     let isExhaustive = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
-    for example in Example.all.sampled {
+    for example in Example.all.sampled.sliced {
       let directory = try TemporaryDirectory()
       try directory.write("work/.keep", "")
       try FileManager.default.copyItem(at: example.url, to: directory.file("work/input"))
       try runPrintedCommands(of: Self.advisers + Self.others, in: directory, seen: &seen)
     }
-    for files in try Self.recordedCases().sampled {
+    for files in try Self.recordedCases().sampled.sliced {
       let directory = try TemporaryDirectory()
       try directory.write("work/input/.keep", "")
       for (path, text) in files { try directory.write("work/input/" + path, text) }
@@ -76,7 +76,9 @@ import Testing
         of: Self.advisers + (isExhaustive ? Self.others : []), in: directory, seen: &seen)
     }
     let names = Set(seen.map { $0.split(separator: " ")[1] })
-    #expect(names.isSuperset(of: ["check", "improve", "migrate", "init", "plan"]), "\(names)")
+    #expect(
+      Sample.isPartial || names.isSuperset(of: ["check", "improve", "migrate", "init", "plan"]),
+      "\(names)")
   }
 
   @Test func `a suggested command keeps the options that decide the input`() throws {

@@ -45,7 +45,7 @@ import Testing
   @Test(.slow) func `example reports are valid`() throws {
     let directory = try TemporaryDirectory()
     var files: [String: [String]] = [:]
-    for (index, example) in Example.all.enumerated() {
+    for (index, example) in Example.all.sliced.enumerated() {
       for command in ["check", "table", "inputs", "improve"] {
         let report = try Haplan.run([command, "-o", "json", example.path])
         let place = try directory.write("\(command)-\(index).json", report.stdout)
@@ -61,7 +61,7 @@ import Testing
   @Test(.slow) func `converted specs are valid`() throws {
     let directory = try TemporaryDirectory()
     var files: [String] = []
-    for (index, example) in Example.all.enumerated() {
+    for (index, example) in Example.all.sliced.enumerated() {
       let merged = try Haplan.run(["convert", "--merge", "-o", "json", example.path])
       files.append(try directory.write("\(index).json", merged.stdout).path)
     }

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The parallel test processes of `bin/test --all` and `bin/release`.
+/// The parallel test processes of `bin/test --slice`, `bin/test --all` and `bin/release`.
 @Suite struct ShardTests {
   /// Runs the shards `a` and `b` with a stand-in for `swift`. Both passed in an earlier run.
   private func runShards(swift: String, beforeWaiting: String = "") throws -> Haplan.Result {
@@ -12,15 +12,16 @@ import Testing
       try directory.write("\(shard).log", "◇ Test run started.\n")
       try directory.write("\(shard).passed", "")
     }
+    try directory.write("bin/swift", "#!/usr/bin/env bash\n\(swift)\n")
     try directory.write(
       "run",
       """
       set -euo pipefail
-      . "$1/Tools/progress.sh"
-      . "$1/Tools/shards.sh"
-      swift() {
-      \(swift)
-      }
+      ln -s "$1/Tools" Tools
+      chmod +x bin/swift
+      PATH="$PWD/bin:$PATH"
+      . Tools/progress.sh
+      . Tools/shards.sh
       scratch=. options=(-c release)
       start_shard a --filter a
       start_shard b --filter b
@@ -34,7 +35,7 @@ import Testing
   @Test func `only one shard opens the build database at a time`() throws {
     let result = try runShards(
       swift: """
-        mkdir lock || return 1
+        mkdir lock || exit 1
         sleep 0.5
         rmdir lock
         echo '◇ Test run started.'
@@ -45,11 +46,32 @@ import Testing
   }
 
   @Test func `a shard that never starts fails the run without blocking the next one`() throws {
-    let result = try runShards(swift: "return 1")
+    let result = try runShards(swift: "exit 1")
 
     #expect(result.status == 1)
     #expect(result.stdout.contains("the test run did not finish; see ./a.log"))
     #expect(result.stdout.contains("the test run did not finish; see ./b.log"))
+  }
+
+  @Test(.requiresLinux(for: "/proc"))
+  func `a shard records the CPU time of each suite, but not of nested ones`() throws {
+    let result = try runShards(
+      swift: """
+        echo 'Test run with 1 test'
+        [[ $* == *'--filter a '* ]] || exit 0
+        exec >"${@: -3:1}"
+        event() { echo "{\\"payload\\": {\\"kind\\": \\"test$1\\", \\"testID\\": \\"$2\\"}}"; }
+        event Started M.Busy
+        event Started M.Busy/Inner
+        # The time is read from the running process, so keep a program busy until it has been written.
+        sh -c 'until grep -q Busy a.cpu; do :; done' &
+        event Ended M.Busy/Inner
+        while kill -0 $! 2>/dev/null; do sleep 0.2; event Ended M.Busy; done
+        """,
+      beforeWaiting: "wait; cat a.cpu")
+
+    #expect(result.stdout.contains(/\d\.\d s  M\.Busy\n$/), "\(result.stdout)")
+    #expect(!result.stdout.contains("Inner"))
   }
 
   /// A plain `wait` makes bash discard the exit statuses, as the reuse of a process ID does.
@@ -58,7 +80,7 @@ import Testing
     let result = try runShards(
       swift: """
         echo 'Test run with 1 test'
-        [[ $* != *'--filter \(failing)' ]]
+        [[ $* != *'--filter \(failing) '* ]]
         """,
       beforeWaiting: "wait")
 

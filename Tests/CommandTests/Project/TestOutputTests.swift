@@ -9,7 +9,7 @@ import Testing
     ◇ Test run started.
     ↳ Testing Library Version: 6.3.1
     ◇ Suite ParserTests started.
-    ➜ Test "large files" skipped: "runs in bin/test --all"
+    ➜ Test "large files" skipped: "runs in CI, or with --filter"
     ◇ Test case passing 1 argument text → "masters: 3
 
     etcd: stacked" to "descriptions" started.

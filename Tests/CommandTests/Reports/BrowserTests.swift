@@ -25,7 +25,7 @@ import Testing
 
   @Test(arguments: [false, true])
   func `pages fit, are legible and load no external resources`(_ isDark: Bool) throws {
-    var pages = try Example.all.map { example in
+    var pages = try Example.all.sliced.map { example in
       Page(name: example.path, text: try Haplan.run(["report", example.path]).stdout)
     }
     for words in [["table", "-o", "html"], ["check", "-o", "html"]] {

@@ -9,7 +9,7 @@ import Testing
     arguments: [
       ["check"], ["check", "-o", "json"], ["check", "-o", "concise"], ["table", "-o", "json"],
       ["table", "-o", "markdown"], ["table", "-o", "csv"],
-    ])
+    ].sliced)
   func `the order of the paths does not matter`(_ words: [String]) throws {
     let paths = Example.all.map(\.path)
     let first = try Haplan.run(words + paths)
@@ -62,7 +62,7 @@ import Testing
   }
 
   /// `check PATH…` has a fast path that bypasses the argument parser.
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `the fast path and the argument parser give the same output`(_ example: Example) throws {
     let plain = try Haplan.run(["check", "-o", "json", example.path])
     let parsed = try Haplan.run(["check", "--color", "auto", "--output=json", example.path])

@@ -107,7 +107,7 @@ import Testing
   }
 
   /// Only syntax that GitHub has long supported is allowed, with every label quoted.
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `Mermaid output uses a small subset of the language`(_ example: Example) throws {
     let text = try Haplan.run(["diagram", example.path]).stdout
     let label = #""([^"`<>\\]|<br>)*""#
@@ -133,7 +133,7 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write("mixed.yaml", Self.mixed)
     let inputs =
-      Example.all.map { Haplan.root.appendingPathComponent($0.path).path } + ["mixed.yaml"]
+      Example.all.sliced.map { Haplan.root.appendingPathComponent($0.path).path } + ["mixed.yaml"]
     for input in inputs {
       let dot = try Haplan.run(["diagram", "-o", "dot", input], cwd: directory.url).stdout
       let file = try directory.write("graph.dot", dot).path

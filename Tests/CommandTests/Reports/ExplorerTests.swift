@@ -107,9 +107,10 @@ import Testing
     ]
     let examples = Example.all.enumerated().filter { $0 % 3 == 0 || special.contains($1.name) }
     var inputs: [(path: String, page: Page)] = []
-    var random = SeededRandom(48)
-    for (index, path) in ([own, external] + examples.map(\.element.path)).enumerated() {
+    let paths = [own, external] + examples.map(\.element.path)
+    for (index, path) in paths.enumerated().sliced {
       guard let labels = try report(path, as: "\(index).html", in: directory) else { continue }
+      var random = SeededRandom(UInt64(48 + index))
       let combinations = (0..<8).map { number in
         Set(
           (0..<2 + number % 3).map { _ in random.pick(labels) }
@@ -164,6 +165,8 @@ import Testing
       }
       counts["combination", default: 0] += seen.combinations.count
     }
+
+    if Sample.isPartial { return }
     #expect(inputs.count >= 20 && inputs.map(\.page.scenarios.count).reduce(0, +) >= 500)
     #expect(counts["client"] ?? 0 >= 2 && counts["external"] == 1)
     for kind in ["up", "down", "unknown", "dependency", "combination"] {

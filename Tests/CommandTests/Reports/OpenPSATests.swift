@@ -15,7 +15,7 @@ import Testing
   {
     let directory = try TemporaryDirectory()
     var compared = 0
-    for round in stride(from: quarter, to: Self.rounds, by: 4) {
+    for round in stride(from: quarter, to: Self.rounds, by: 4).sliced {
       let spec = Self.spec(round)
       let model = try Haplan.run(["table", "-o", "openpsa", "-"], text: spec)
       #expect(model.status == 0, "\(model.stderr)")
@@ -30,7 +30,7 @@ import Testing
       try compare(availability, scram.stdout, "cluster \(round)")
       compared += 1
     }
-    #expect(compared * 20 >= Self.rounds / 4 * 16)
+    #expect(Sample.isPartial || compared * 20 >= Self.rounds / 4 * 16)
   }
 
   private func compare(_ found: [String: Any], _ report: String, _ place: String) throws {

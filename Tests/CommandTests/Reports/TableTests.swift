@@ -117,7 +117,7 @@ import Testing
   }
 
   /// COLUMNS is unset, as in a pipe.
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `the table of every example fits 80 columns`(_ example: Example) throws {
     let text = try Haplan.run(["table", "-o", "text", example.path]).stdout
     for line in text.split(separator: "\n") { #expect(line.count <= 80, "\(line)") }

@@ -108,7 +108,7 @@ import Testing
       try facts(input("m1/etcd.service", report)).contains { $0.hasPrefix("etcd --name=e1@") })
   }
 
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `every example is fully read and every fact has a location`(_ example: Example) throws {
     let result = try Haplan.run(["inputs", "-o", "json", example.path])
     let inputs = try #require(try result.json()["inputs"] as? [[String: Any]])

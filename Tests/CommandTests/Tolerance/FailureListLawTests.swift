@@ -5,7 +5,7 @@ import Testing
 
 /// Each row that `what-if`, `table` and `diagram` print agrees with brute force.
 @Suite struct FailureListLawTests {
-  private static let seeds = Array(0..<40 as Range<UInt64>).sampled
+  private static let seeds = Array(0..<40 as Range<UInt64>).sampled.sliced
 
   /// The Markdown table of failures that a command prints for a cluster.
   private struct Page {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension WorkflowTests {
-  @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>)
+  @Test(.slow, arguments: (1...3 as ClosedRange<UInt64>).sliced)
   func `check and diff agree with the model as risks are accepted and expire`(seed: UInt64) throws {
     var random = SeededRandom(seed)
     var gate = try Gate()

@@ -5,7 +5,7 @@ import Testing
 
 /// Random sequences of edits and writing commands lose nothing, as an independent model confirms.
 @Suite struct WorkflowTests {
-  @Test(.slow, arguments: 1...4 as ClosedRange<UInt64>)
+  @Test(.slow, arguments: (1...4 as ClosedRange<UInt64>).sliced)
   func `a command changes only what it says, and only once`(seed: UInt64) throws {
     var random = SeededRandom(seed)
     var repository = try TeamRepository()

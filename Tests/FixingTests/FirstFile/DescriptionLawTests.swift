@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test(arguments: (0..<40 as Range<UInt64>).sampled)
+  @Test(arguments: (0..<40 as Range<UInt64>).sampled.sliced)
   func `a changed value or a typo changes the model, or is reported`(seed: UInt64) throws {
     var random = SeededRandom(seed)
     let before = TypedFile(lines(&random).joined(separator: "\n"))
@@ -80,7 +80,7 @@ import Testing
     Sample.expectCases(compared, atLeast: 1)
   }
 
-  @Test(arguments: (0..<40 as Range<UInt64>).sampled(every: 47))
+  @Test(arguments: (0..<40 as Range<UInt64>).sampled(every: 47).sliced)
   func `harmless keys, comments, order and names change no answer`(seed: UInt64) {
     var random = SeededRandom(seed)
     let lines = lines(&random)
@@ -101,7 +101,7 @@ import Testing
     }
   }
 
-  @Test(arguments: DescriptionForm.all.indices.sampled)
+  @Test(arguments: DescriptionForm.all.indices.sampled.sliced)
   func `every compatible pair of forms equals its spec`(index: Int) {
     let first = DescriptionForm.all[index]
     for second in DescriptionForm.all[index...] where first.facts.isDisjoint(with: second.facts) {

@@ -21,7 +21,7 @@ import Testing
   func `each fault is found exactly when it is present, and then fixed`(isDescription: Bool) throws
   {
     var (named, counted, fixed) = (0, 0, 0)
-    for seed in 0..<300 as Range<UInt64> {
+    for seed in (0..<300 as Range<UInt64>).sliced {
       var truth = KnownCluster(seed: seed)
       let file = TypedFile(isDescription ? truth.description() : truth.spec())
       let comment: Comment = "seed \(seed)\n\(file.text)"
@@ -54,7 +54,7 @@ import Testing
         "\(comment)\nbecame\n\(after.text)")
       if !rules.isEmpty { fixed += 1 }
     }
-    #expect(named >= 30 && counted >= 15 && fixed >= 150)
+    #expect(Sample.isPartial || named >= 30 && counted >= 15 && fixed >= 150)
   }
 }
 

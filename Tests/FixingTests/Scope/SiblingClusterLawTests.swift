@@ -5,7 +5,7 @@ import Testing
 
 /// The recommended command fixes the faulty clusters of a file, and leaves the others as they are.
 @Suite struct SiblingClusterLawTests {
-  @Test(arguments: (0..<48 as Range<UInt64>).sampled(every: 29))
+  @Test(arguments: (0..<48 as Range<UInt64>).sampled(every: 29).sliced)
   func `a fix changes only its own cluster`(seed: UInt64) throws {
     let siblings = SiblingClusters(seed: seed)
     let files = try AdvisedFiles(siblings.text)

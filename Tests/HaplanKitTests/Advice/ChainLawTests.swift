@@ -16,7 +16,7 @@ import Testing
 
   @Test(arguments: (0..<shards).sampled)
   func `a proposed change passes diff, and its runbook arrives`(shard: Int) throws {
-    let specs = (0..<200 as Range<UInt64>).sampled.map {
+    let specs = (0..<200 as Range<UInt64>).sampled.sliced.map {
       ("rough spec \($0)", [(path: "cluster.yaml", text: RandomSpec(seed: $0, isRough: true).text)])
     }
     var counts: [String: Int] = [:]

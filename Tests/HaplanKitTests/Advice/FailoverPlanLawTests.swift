@@ -47,7 +47,7 @@ import Testing
     return (cluster, Checking.report(of: reading, options: options).findings)
   }
 
-  @Test(arguments: setups.flatMap { setup in limits.map { (setup, $0) } }.sampled(every: 34))
+  @Test(arguments: setups.flatMap { setup in limits.map { (setup, $0) } }.sampled(every: 34).sliced)
   func `the generated files meet the limit without the spec`(setup: Setup, seconds: Int64) throws {
     let plan = plan(setup, seconds: seconds)
     // An election of 1.9 s and a lease of 5 s leave 1.1 s for two polls.

@@ -52,14 +52,27 @@ import Testing
 
   /// Repositories with two clusters, each of which has a fact to declare.
   private static let pairs: [LawCase] = {
-    let open = LawCorpus.recorded.filter { item in
+    func hasFactToDeclare(_ item: LawCase) -> Bool {
       guard let cluster = item.cluster, !item.files.contains(where: { $0.path.hasPrefix(".") })
       else { return false }
       return Assessment(cluster).summaryWithoutFix.next.contains {
         if case .declare = $0 { true } else { false }
       }
     }
-    return zip(open, open.reversed()).prefix(min(40, open.count / 2)).map { east, west in
+
+    // The pairs must be the same in every slice, so they cannot come from `LawCorpus`.
+    func firstClusters(of cases: [AnswerTests.Case]) -> [LawCase] {
+      var found: [LawCase] = []
+      for recorded in cases where found.count < Sample.rounds(40) {
+        let item = LawCase(recorded: recorded)
+        if hasFactToDeclare(item) { found.append(item) }
+      }
+      return found
+    }
+
+    let cases = AnswerTests.cases
+    return zip(firstClusters(of: cases), firstClusters(of: cases.reversed())).sliced.map {
+      east, west in
       let files =
         east.files.map { (path: "east/" + $0.path, text: $0.text) }
         + west.files.map { (path: "west/" + $0.path, text: $0.text) }

@@ -9,7 +9,7 @@ import Testing
   @Test(arguments: (0..<2 as Range<UInt64>).sampled)
   func `one command leaves no fix, and nothing else changes`(shard: UInt64) throws {
     var finished = 0
-    for seed in (0..<100 as Range<UInt64>).map({ $0 * 2 + shard }).sampled {
+    for seed in (0..<100 as Range<UInt64>).map({ $0 * 2 + shard }).sampled.sliced {
       if Sample.hasEnough(finished) { break }
       let file = CrowdedFile(seed: seed)
       let runner = CommandRunner(repository: try TestRepository([(file.path, file.text)]))

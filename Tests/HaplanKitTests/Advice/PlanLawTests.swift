@@ -14,8 +14,11 @@ import Testing
   /// Each input takes several searches, so only the exhaustive run has every recorded case.
   static let inputs: [LawCase] = {
     let step = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 6 : 1
-    let recorded = stride(from: 0, to: LawCorpus.recorded.count, by: step)
-    return LawCorpus.examples + recorded.map { LawCorpus.recorded[$0] } + LawCorpus.random
+    let cases = AnswerTests.cases.sampled
+    let recorded = stride(from: 0, to: cases.count, by: step).sliced.map {
+      LawCase(recorded: cases[$0])
+    }
+    return LawCorpus.examples + recorded + LawCorpus.random
   }()
 
   /// Each input with one fully described cluster, and its plan.

@@ -13,7 +13,7 @@ import Testing
     throws
   {
     var count = 0
-    for seed in (0..<100 as Range<UInt64>).map({ $0 * 2 + shard }).sampled {
+    for seed in (0..<100 as Range<UInt64>).map({ $0 * 2 + shard }).sampled.sliced {
       if Sample.hasEnough(count) { break }
       let file = PlantedFaults(seed: seed)
       let runner = CommandRunner(repository: try TestRepository([("cluster.yaml", file.text)]))

@@ -54,7 +54,7 @@ import Testing
         result.findings.map { $0.contains(design.rule ?? "") } == (design.rule == nil ? [] : [true])
       )
     }
-    for seed in 0..<UInt64(200) {
+    for seed in (0..<UInt64(200)).sliced {
       var random = SeededRandom(seed)
       let (index, count) = (random.below(Self.designs.count), random.number(1...60))
       let result = try Self.addingUnrelated(count, to: Self.designs[index].repository, &random)

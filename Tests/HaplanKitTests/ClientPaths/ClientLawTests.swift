@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test(arguments: (0..<24 as Range<UInt64>).sampled(every: 7))
+  @Test(arguments: (0..<24 as Range<UInt64>).sampled(every: 7).sliced)
   func `the rule and the scenarios name the same clients`(seed: UInt64) throws {
     let design = try Design(seed: seed)
     let assessment = Assessment(try #require(design.input.cluster, design.input.comment))

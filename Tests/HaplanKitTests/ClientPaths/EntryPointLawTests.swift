@@ -12,7 +12,7 @@ import Testing
 @Suite struct EntryPointLawTests {
   private static let designs = Array(BalancerDesign.all.sampled)
 
-  @Test(arguments: designs.sampled(every: 3))
+  @Test(arguments: designs.sampled(every: 3).sliced)
   func `the commands agree with the expected answers`(design: BalancerDesign) throws {
     let input = try LawCase("design", spec: design.text)
     let cluster = try #require(input.cluster)
@@ -89,7 +89,7 @@ import Testing
     #expect(unknown == [.balancerRedundancy])
   }
 
-  @Test(arguments: Array(BalancerDesign.all.filter { $0.loss == .down }.sampled(every: 47)))
+  @Test(arguments: Array(BalancerDesign.all.filter { $0.loss == .down }.sampled(every: 47).sliced))
   func `the fixed file has one address for clients`(design: BalancerDesign) throws {
     let runner = CommandRunner(repository: try TestRepository([("cluster.yaml", design.text)]))
     let result = runner.run(try #require(runner.check.improveCommand))

@@ -74,7 +74,7 @@ import Testing
     let known = try warnings(files.filter { $0.path != "cluster.yaml" })
     #expect(try warnings(files) == [])
     #expect(variants(of: files).count >= 3)
-    for (name, changed) in variants(of: files).sampled {
+    for (name, changed) in variants(of: files).sampled.sliced {
       let found = try warnings(changed)
       // With another VIP, the spec is no longer of the same design.
       var alone = try warnings(changed.filter { $0.path != "cluster.yaml" }).subtracting(known)

@@ -21,7 +21,7 @@ import Testing
   @Test(arguments: (0..<4).sampled) func `every result matches the simulator`(of quarter: Int)
     throws
   {
-    for round in stride(from: quarter, to: Self.rounds, by: 4) {
+    for round in stride(from: quarter, to: Self.rounds, by: 4).sliced {
       var random = SeededRandom(UInt64(round))
       let plant = FaultyCluster(from: &random)
       let reading = Self.read(plant.files)

@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test func `a worse design never turns a failing check into a passing one`() throws {
-    for design in Self.designs.sampled {
+    for design in Self.designs.sampled.sliced {
       for threshold in [Severity.warning, .error] where fails(design, .prod, on: threshold) {
         for worse in design.worse {
           #expect(fails(worse, .prod, on: threshold), "\(threshold)\n\(design.spec)\(worse.spec)")
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test func `check, table, what-if and diagram agree`() throws {
-    for design in Self.designs.sampled {
+    for design in Self.designs.sampled.sliced {
       let (reading, assessment) = try assess(design.spec)
       let outages = try (design.machines + design.zones).filter { name in
         var question = WhatIfQuestion()

@@ -75,7 +75,7 @@ import Testing
     return worst
   }
 
-  @Test(arguments: (0..<60 as Range<UInt64>).sampled)
+  @Test(arguments: (0..<60 as Range<UInt64>).sampled.sliced)
   func `an x has a finding, and a worse design never passes where a better one fails`(seed: UInt64)
     throws
   {

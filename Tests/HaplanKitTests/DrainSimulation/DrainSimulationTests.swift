@@ -213,10 +213,10 @@ import Testing
   }
 
   @Test func `every yes is true, and nearly every safe drain gets one`() throws {
-    let wanted =
-      ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? Sample.rounds(5000) : 50000
+    let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
+    let (clusters, wanted): (UInt64, Int) = isLong ? (2100, 50000) : (198, 5000)
     var tally = Tally()
-    for seed in 0..<UInt64(wanted) where tally.situations < wanted {
+    for seed in (0..<clusters).sliced {
       if Sample.hasEnough(tally.unsafe, tally.safe), tally.margins > 0 { break }
       try simulate(seed: seed, &tally)
     }
@@ -228,7 +228,7 @@ import Testing
     Sample.expectCases(tally.safe, atLeast: wanted / 5)
   }
 
-  @Test(arguments: (0..<16 as Range<UInt64>).sampled)
+  @Test(arguments: (0..<16 as Range<UInt64>).sampled.sliced)
   func `a spec of the same design never turns a no into a yes`(seed: UInt64) throws {
     var random = SeededRandom(seed + 2_000_000)
     var cluster = SimulatedCluster(&random)
@@ -286,7 +286,7 @@ import Testing
   }
 
   /// The search above shares readings between questions. This asks as the command does.
-  @Test(arguments: (0..<12 as Range<UInt64>).sampled)
+  @Test(arguments: (0..<12 as Range<UInt64>).sampled.sliced)
   func `a question with its own watch gets no false yes`(seed: UInt64) throws {
     var random = SeededRandom(seed + 1_000_000)
     let cluster = SimulatedCluster(&random)

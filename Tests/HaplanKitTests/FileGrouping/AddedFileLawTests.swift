@@ -44,7 +44,7 @@ import Testing
   @Test(arguments: ["haproxy.cfg", "lb/haproxy.cfg"])
   func `a load balancer hides no fault in config for all nodes`(path: String) throws {
     let hosts = (1...3).map { "10.2.0.\($0)" }
-    for files in hosts.flatMap({ Self.layouts(of: hosts, listing: $0) }).sampled {
+    for files in hosts.flatMap({ Self.layouts(of: hosts, listing: $0) }).sampled.sliced {
       let before = Self.flagRules(in: try LawCase("before", files))
       let after = try LawCase("after", files + [(path, Self.haproxy(routingTo: hosts))])
       #expect(before.count > 1 && before.isSubset(of: Self.flagRules(in: after)), after.comment)

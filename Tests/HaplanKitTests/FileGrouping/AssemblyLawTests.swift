@@ -35,7 +35,7 @@ import Testing
     }
   }
 
-  @Test(arguments: cases.sampled(every: 97))
+  @Test(arguments: cases.sampled(every: 97).sliced)
   func `an unrelated cluster changes nothing unless a rule is named`(_ item: AnswerTests.Case)
     throws
   {
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test(arguments: AnswerTests.cases.filter { $0.files.count > 1 }.sampled(every: 97))
+  @Test(arguments: AnswerTests.cases.filter { $0.files.count > 1 }.sampled(every: 97).sliced)
   func `the order of paths changes nothing`(_ item: AnswerTests.Case) throws {
     let repository = try TestRepository(item.files.reversed())
     let paths = Set(item.files.map { String($0.path.prefix { $0 != "/" }) }).sorted()

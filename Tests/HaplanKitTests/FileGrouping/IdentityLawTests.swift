@@ -13,11 +13,11 @@ import Testing
   private typealias Machine = DrawnCluster.Machine
 
   @Test func `the machines and the verdict are the true ones, or unknown`() throws {
-    var random = SeededRandom(4711)
     var (known, unknown) = (0, 0)
-    for _ in 0..<Sample.rounds(300) {
+    for seed in (0..<Sample.rounds(300)).sliced {
       if Sample.hasEnough(known) { break }
 
+      var random = SeededRandom(UInt64(4711 + seed))
       let drawn = DrawnCluster(&random)
       let files = drawn.files.shuffled(using: &random)
       let repository = try TestRepository(files)

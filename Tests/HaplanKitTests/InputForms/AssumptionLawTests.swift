@@ -69,7 +69,7 @@ import Testing
 
   @Test func `splitting or joining objects changes no answer`() throws {
     let inputs =
-      AnswerTests.cases.map { ($0.title, $0.files) }
+      AnswerTests.cases.sliced.map { ($0.title, $0.files) }
       + LawCorpus.examples.map { ($0.name, $0.files) }
     let variants = inputs.flatMap { name, files in
       // A declaration and a kustomization list files by name.
@@ -84,7 +84,7 @@ import Testing
     Sample.expectCases(variants.count, atLeast: 20)
   }
 
-  @Test(arguments: (0..<40 as Range<UInt64>).sampled)
+  @Test(arguments: (0..<40 as Range<UInt64>).sampled.sliced)
   func `etcd statuses give one answer in one file or in several`(seed: UInt64) throws {
     var random = SeededRandom(seed)
     let isSplit = random.oneIn(3)

@@ -31,7 +31,7 @@ import Testing
       + findings.map { "\($0.severity) \($0.message)" }.sorted()
   }
 
-  @Test(arguments: (0..<12).sampled(every: 6))
+  @Test(arguments: (0..<12).sampled(every: 6).sliced)
   func `spec keys in another section change no verdict`(seed: Int) throws {
     var random = SeededRandom(UInt64(seed))
     var spec = try #require(YAMLTree.documents(RandomSpec(seed: UInt64(seed)).text).first?["spec"])

@@ -121,7 +121,7 @@ import Testing
     return Plan(read.request)
   }
 
-  @Test(arguments: Array(0..<16).sampled)
+  @Test(arguments: Array(0..<16).sampled.sliced)
   func `check finds the true tolerances in every form`(seed: Int) throws {
     let machines = Machines(seed: seed)
     for form in machines.forms(withRoles: true) {

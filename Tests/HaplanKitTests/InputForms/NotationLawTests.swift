@@ -41,7 +41,7 @@ import Testing
 
   @Test(arguments: SmallCluster.Form.allCases)
   func `a shorter notation excuses no fault, and invents none`(form: SmallCluster.Form) throws {
-    for cluster in SmallCluster.all.sampled {
+    for cluster in SmallCluster.all.sampled.sliced {
       let listed = try LawCase("\(cluster)", spec: cluster.text(.addresses, form))
       let expected = try Answer(listed)
       let faultRules = expected.rules.subtracting(Self.requirementRules)
@@ -67,7 +67,7 @@ import Testing
 
   @Test(arguments: SmallCluster.Form.allCases)
   func `convert keeps the backends and the answer`(form: SmallCluster.Form) throws {
-    for cluster in SmallCluster.all.filter({ $0.size == 3 && $0.hasRequirement }).sampled {
+    for cluster in SmallCluster.all.filter({ $0.size == 3 && $0.hasRequirement }).sampled.sliced {
       for notation in SmallCluster.Notation.allCases {
         let item = try LawCase("\(cluster) \(notation)", spec: cluster.text(notation, form))
         let text = String(decoding: Converting(item.reading).yaml, as: UTF8.self)

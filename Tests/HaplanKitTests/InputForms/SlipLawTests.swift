@@ -51,7 +51,7 @@ import Testing
     """,
   ]
 
-  private static let seeds = (0..<10).sampled(every: 5)
+  private static let seeds = (0..<10).sampled(every: 5).sliced
 
   private func spec(_ seed: Int) throws -> YAMLTree {
     let text = seed < Self.written.count ? Self.written[seed] : RandomSpec(seed: UInt64(seed)).text

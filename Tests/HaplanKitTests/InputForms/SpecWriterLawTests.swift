@@ -13,13 +13,13 @@ import Testing
   private static func inputs() throws -> [LawCase] {
     let ofRules = try Catalog.rules.flatMap { rule in
       rule.about.examples.map { (rule.about.name, $0) }
-    }.sampled(every: 97).map { name, example in
+    }.sampled(every: 97).sliced.map { name, example in
       let files =
         [(example.fileName, example.text)]
         + example.beside.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
       return try LawCase(name, files.map { ($0, $1.filter { !"⟦⟧".contains($0) }) })
     }
-    let descriptions = try (0..<150).sampled.map { seed in
+    let descriptions = try (0..<150).sampled.sliced.map { seed in
       var random = SeededRandom(UInt64(seed))
       let lines = DescriptionForm.lines(of: DescriptionForm.random(&random))
       return try LawCase("description \(seed)", spec: lines.joined(separator: "\n"))

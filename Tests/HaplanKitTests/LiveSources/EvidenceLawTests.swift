@@ -114,7 +114,7 @@ import Testing
     _ layout: InstalledCluster.Layout
   ) throws {
     var count = 0
-    for fault in InstalledFault.all.sampled(every: 37) {
+    for fault in InstalledFault.all.sampled(every: 37).sliced {
       var cluster = InstalledCluster(layout)
       guard fault.inject(&cluster) else { continue }
       count += 1
@@ -138,7 +138,7 @@ import Testing
 
   @Test func `every rule finds the same in a collected file as on disk`() throws {
     var rules: Set<String> = []
-    for about in Catalog.rules.map({ $0.about }) {
+    for about in Catalog.rules.map({ $0.about }).sliced {
       if Sample.hasEnough(rules.count) { break }
       for example in about.examples where example.verdict == .bad {
         let all = example.beside.merging([example.fileName: example.text]) { $1 }

@@ -15,12 +15,13 @@ import Testing
   }
 
   @Test func `a deletion or a placeholder never meets a requirement`() throws {
-    var random = SeededRandom(138)
     var count = 0
-    for input in try Self.boundaryCases + LawCorpus.examples + LawCorpus.recorded {
+    for input in try Self.boundaryCases.sliced + LawCorpus.examples + LawCorpus.recorded {
       if Sample.hasEnough(count), input.name != "boundary" { break }
       guard let cluster = input.cluster, cluster.isControlPlaneComplete else { continue }
 
+      // Each input has its own seed, so that it gets the same edits in its slice as in the full set.
+      var random = SeededRandom(UInt64(input.files.map(\.text.utf8.count).reduce(0, +)))
       let open = Self.requirements.filter { !Self.isFullyMet($0, by: cluster) }
       let edits = Self.edits(of: input.files, &random, isExhaustive: input.name == "boundary")
       for files in open.isEmpty ? [] : edits {

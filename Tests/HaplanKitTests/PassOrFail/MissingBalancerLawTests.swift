@@ -30,7 +30,7 @@ import Testing
 
   @Test func `deleting load balancers from a spec meets no further requirement`() throws {
     var count = 0
-    for seed in (0..<UInt64(120)).sampled {
+    for seed in (0..<UInt64(120)).sampled.sliced {
       var random = SeededRandom(seed)
       var spec = try #require(YAMLTree.documents(RandomSpec(seed: seed).text).first?["spec"])
       guard case .list(let balancers)? = spec["loadBalancers"] else { continue }

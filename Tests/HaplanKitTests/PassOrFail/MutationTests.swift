@@ -56,7 +56,7 @@ import Testing
     #expect(text.contains(counts), "\(counts)")
   }
 
-  @Test(arguments: bases.sampled(every: 97))
+  @Test(arguments: bases.sampled(every: 97).sliced)
   func `diff stops every harmful edit and no other`(_ base: Base) throws {
     var files = try #require(base.files)
     let repository = try TestRepository(files)

@@ -29,7 +29,7 @@ import Testing
   ]
 
   /// Each key loses one inner letter, or has two neighboring ones swapped.
-  @Test(arguments: descriptions.sampled)
+  @Test(arguments: descriptions.sampled.sliced)
   func `one typo never makes a failing description pass in silence`(lines: [String]) throws {
     let text = lines.joined(separator: "\n") + "\n"
     let intact = try LawCase("intact", [("prod.yaml", text)])

@@ -27,6 +27,10 @@ struct LawCase: Sendable {
   /// Creates a case with one spec.
   init(_ name: String, spec: String) throws { try self.init(name, [("cluster.yaml", spec)]) }
 
+  init(recorded item: AnswerTests.Case) {
+    self = fixture { try LawCase(item.title, item.files) }
+  }
+
   /// The only cluster; `nil` if there are several, or if an input has problems.
   var cluster: Cluster? {
     reading.problems.isEmpty && reading.describedClusters.count == 1
@@ -54,7 +58,8 @@ struct LawCase: Sendable {
 }
 
 /// The inputs over which the laws are stated. Each list is read once, when it is first used.
-/// The lists are already sampled, so a costly law stops at `Sample.hasEnough` or takes a small step.
+/// The lists are already sampled and sliced. To keep the quick level short, a costly law stops at `Sample.hasEnough`
+/// or takes a small step.
 enum LawCorpus {
   static let all: [LawCase] = examples + recorded + random
 
@@ -62,9 +67,8 @@ enum LawCorpus {
     let manager = FileManager.default
     let root = URL(filePath: #filePath).appending(path: "../../../../examples").standardized.path
     return ["good", "bad", "stock"].flatMap { kind in
-      (fixture { try manager.contentsOfDirectory(atPath: "\(root)/\(kind)") }).sorted().sampled.map
-      {
-        name in
+      let names = fixture { try manager.contentsOfDirectory(atPath: "\(root)/\(kind)") }
+      return names.sorted().sampled.sliced.map { name in
         let directory = "\(root)/\(kind)/\(name)"
         let paths = (fixture { try manager.subpathsOfDirectory(atPath: directory) }).sorted()
         let files = paths.filter { $0 != "README.md" }.compactMap {
@@ -78,11 +82,12 @@ enum LawCorpus {
     }
   }()
 
-  static let recorded: [LawCase] = AnswerTests.cases.sampled.map {
-    item in fixture { try LawCase(item.title, item.files) }
-  }
+  static let recorded = AnswerTests.cases.sampled.sliced.map(LawCase.init(recorded:))
 
-  static let random: [LawCase] = {
+  static let random = unslicedRandom.sliced
+
+  /// For a test that combines or counts the random specs.
+  static let unslicedRandom: [LawCase] = {
     let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
     return (0..<(isLong ? 1500 : 150)).sampled.map { seed in
       fixture { try LawCase("random spec \(seed)", spec: RandomSpec(seed: UInt64(seed)).text) }

@@ -25,11 +25,11 @@ import Testing
   ]
 
   @Test func `each cell equals the design's own table`() throws {
-    let tables = LawCorpus.random.map { TableReporter.report(of: $0.reading) }.filter {
+    let tables = LawCorpus.unslicedRandom.map { TableReporter.report(of: $0.reading) }.filter {
       $0.clusters.map { $0.status(of: .controlPlane) } == [.works]
     }
     var checked = 0
-    for start in stride(from: 0, to: tables.count - 1, by: 2) {
+    for start in stride(from: 0, to: tables.count - 1, by: 2).sliced {
       let pair = [tables[start], tables[start + 1]]
       let json = DesignComparison.form.render(
         TableReporter.comparison(of: pair.map { (path: "x", table: $0) }))
@@ -54,7 +54,7 @@ import Testing
         }
       }
     }
-    #expect(checked > 40)
+    #expect(checked > 40 || Sample.isSliced)
   }
 
   /// Returns the tolerances for machines and failure domains that a table records in its facts.

@@ -95,7 +95,7 @@ import Testing
 
   @Test func `each result holds, and the fixed file has the promised ones`() throws {
     var (scenarios, fixes) = (0, 0)
-    for seed in Array(0..<80 as Range<UInt64>).sampled {
+    for seed in Array(0..<80 as Range<UInt64>).sampled.sliced {
       if Sample.hasEnough(scenarios, fixes) { break }
       let file = CrowdedFile(seed: seed)
       let repository = try TestRepository([(file.path, file.text)])

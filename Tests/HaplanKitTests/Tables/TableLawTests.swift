@@ -92,7 +92,7 @@ import Testing
     let healthy = try verifiedCells(of: description(breaking: []))
     #expect(healthy.count == Self.components.count)
     let programs = Self.startupErrors.keys.sorted()
-    for mask in (1..<1 << programs.count).sampled(every: 7) {
+    for mask in (1..<1 << programs.count).sampled(every: 7).sliced {
       let broken = programs.indices.filter { mask >> $0 & 1 == 1 }.map { programs[$0] }
       let expected = healthy.merging(broken.map { ($0, "will not start") }) { $1 }
       #expect(try verifiedCells(of: description(breaking: broken)) == expected, "\(broken)")
