@@ -9,8 +9,11 @@ The benchmarks use ten times the sizes in INPUTS. Besides the dumps, these are:
   script      a shell script with 250,000 lines, which must be rejected
   node-table, host-list, server-page
               20,000 or more control-plane machines, which must be rejected
+  comments    a spec with 10,000 suppression comments
+  inventory   an Ansible inventory with 90,000 hosts
 """
 import json, sys
+from typing import Iterator
 
 TIME = "2026-01-05T10:00:00Z"
 DIGEST = "sha256:" + "5e" * 32
@@ -152,6 +155,16 @@ def generated_code(size):
                 f'    """\n    name?: str\n\n' for n in range(size))
 
 
+def comments(size: int) -> Iterator[str]:
+    yield "name: shop\ncontrolPlane: {count: 2}\netcd: stacked\n"
+    yield "# haplan: ignore[etcd-two-members]\n" * size
+
+
+def inventory(size: int) -> Iterator[str]:
+    yield "[kube_control_plane]\nm1\n[etcd]\nm1\n[others]\n"
+    yield from (f"n{n}\n" for n in range(size))
+
+
 # name: (generator, file name, size at 1x, smallest factor that haplan rejects)
 INPUTS = {
     "dump-json": (dump_json, "dump.json", 50, None),
@@ -164,6 +177,8 @@ INPUTS = {
     "host-list": (host_list, "hosts.csv", 2000, 1),
     "server-page": (server_page, "guide.md", 10000, 1),
     "generated": (generated_code, "models.kcl", 12000, None),
+    "comments": (comments, "cluster.yaml", 1000, None),
+    "inventory": (inventory, "hosts.ini", 9000, None),
 }
 
 if __name__ == "__main__":
