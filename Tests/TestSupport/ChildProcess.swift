@@ -1,6 +1,6 @@
 package import Foundation
 
-/// Runs a program for a test, and stops it if it hangs.
+/// Runs a program for a test, and kills it if it hangs.
 package struct ChildProcess {
   /// The output and exit status of a program that exited by itself.
   package struct Result {
