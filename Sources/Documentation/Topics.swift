@@ -137,45 +137,67 @@ package struct Topics: Sendable {
 
       kube-controller-manager and kube-scheduler elect a leader through a Lease, with
       L = lease duration (15 s), D = renew deadline (10 s) and R = retry period (2 s).
-      client-go requires L > D and D > 1.2 × R.
+      client-go requires L > D and D > 1.2 × R. A standby polls at least every
+      P = 2.2 × R (4.4 s), and a request times out after Q = D / 2, or at least 1 s.
 
-        failover after a crash   L - R to F + L + 2.2 × R           13 to 23.8 s
-        old leader steps down    D to R + D after its last renewal
-        safety margin            floor(L) - D - R                   3 s
+      A standby counts L from F, the time at which it first reads the last renewal.
+      F is P, unless one machine or failure domain can hold both this leader and
+      etcd's. That read then waits for an etcd election of up to T (1.9 s): F is
+      max(P, T) if T is shorter than Q, and otherwise T + P.
 
-      A standby polls every R × (1 + 1.2 × random), or 2 to 4.4 s, and counts L from
-      F, the time at which it first reads the last renewal. If one machine or failure
-      domain can hold both this leader and etcd's, that read waits for an etcd
-      election of up to T (see below). It times out after D / 2, or at least 1 s.
+        failover after a crash   L - R to F + L + P                      13 to 23.8 s
+        old leader steps down    D to R + D + Q after its last renewal   10 to 17 s
+        safety margin            floor(L) - D - R                        3 s
 
-        F if the leaders cannot fail together   2.2 × R
-        F if T is shorter than the timeout      max(2.2 × R, T)     4.4 s
-        F otherwise                             T + 2.2 × R
+      Only kube-scheduler needs the last Q, in which it tries to release its lease.
+      With a negative margin, a standby can take over while the old leader is still
+      active. A positive margin does not rule that out, because client-go provides
+      no fencing. The lease duration is stored in whole seconds.
 
-      The lease duration is stored in whole seconds. With a negative margin, a standby
-      can take over while the old leader is still active. A positive margin does not
-      rule that out, because client-go provides no fencing.
+      Two more waits can add to a failover:
+
+        a dead etcd member   10 s + P      38.2 s in all
+        a load balancer      up to 45 s    68.8 s in all (takeoverAfterHang)
+
+      The first applies if --etcd-servers lists several members, and one machine or
+      stated failure domain holds a member and the leader. An API server keeps using
+      a member that lost power for 10 s, and no flag changes that. A complete list is
+      still better, because the API server then outlives any one member. Its price is
+      the slower failover, and that healthy leaders may restart: after the loss of
+      any member unless D is above 10 s, and of etcd's leader unless D is above 18 s.
+      On k3s, a lost lease restarts the whole server, including its etcd member.
+
+      The second applies if the standby connects through the endpoint, as it does
+      with kubespray up to 2.30 and loadbalancer_apiserver. It is shorter if the load
+      balancer closes connections (see API servers). Talos's KubePrism is an exception
+      that haplan does not model: it can pick another node's API server, and drops a
+      silent connection after 30 s.
 
       To set a limit, pass --failover 10s to plan, check or improve, or require
       controllerTakeover. haplan chooses the longest timings that meet it, in the
-      ratio 15:10:2. D stays at least 3 s, and a second above two election timeouts;
-      below that, only L and R shrink. The shortest limit is 8 s for stacked etcd with
-      its default timings. A limit does not cover the clients of a failed API server,
-      or an API server that keeps sending requests to a failed etcd member.
+      ratio 15:10:2, and L stays at least 1.5 × D. D stays at least 3 s, and above
+      every stall: two election timeouts, a dead listed member, the load balancer's
+      health check, and webhooks that fail open. Below that, only R shrinks. With
+      etcd's default timings, the shortest limit for stacked etcd is 8 s, or 30 s if
+      the API servers list all members. A limit does not cover the clients of a
+      failed API server.
 
       etcd
 
-      h = heartbeat interval (100 ms), E = election timeout in heartbeats (10). After
-      the leader crashes, a follower starts an election E to 2E - 1 intervals after
-      the last heartbeat. Split votes add to these times.
+      h = heartbeat interval (100 ms), E = election timeout in heartbeats (10), and
+      m = surviving members. After the leader crashes, a follower starts an election
+      E to 2E - 1 intervals after the last heartbeat. Split votes add to these times.
 
-        election            (E - 2) × h to T = (2E - 1) × h              0.8 to 1.9 s
-        mean, m survivors   h × (E - 1 + sum of (1 - k/E)^m, 0 < k < E)  1.185 s (m=2)
-        client failover     immediate, or after a 30 s + 10 s keepalive  0 to 40 s
+        election          (E - 2) × h to T = (2E - 1) × h              0.8 to 1.9 s
+        mean election     h × (E - 1 + sum of (1 - k/E)^m, 0 < k < E)  1.185 s (m=2)
+        client failover   immediate, or after a 30 s + 10 s keepalive  0 to 40 s
 
-      Under load, an API server leaves a member that lost power after about 10 s.
-      k3s and RKE2 default to 500 ms and 5,000 ms, and kubespray to 250 and 5,000,
-      so a controller manager or scheduler failover can take up to 34 s there.
+      An API server has one etcd client for each resource type, which leaves a dead
+      member 10 s after its next request. A rarely used type can fail minutes later.
+
+      k3s and RKE2 default to 500 ms and 5,000 ms, and kubespray to 250 and 5,000.
+      If the installer is unknown, a config file or a variable that haplan cannot
+      read makes these timings unknown.
 
       Latency is not modeled. For a slow link or disk, set --heartbeat-interval to
       the longest round trip between members, or to the 99th percentile of
@@ -197,17 +219,14 @@ package struct Topics: Sendable {
       passive check, or if the check only opens the port of a server that lost etcd.
 
       A node that loses power resets no connections. Unless the load balancer closes
-      them (HAProxy: on-marked-down shutdown-sessions), client-go waits for a ping to
-      time out, and a standby that connects through the endpoint takes over later.
-
-        clientReconnect      a ping after 30 s + a 15 s timeout   0 to 45 s
-        takeoverAfterHang    at most the failover above + 45 s    13 to 68.8 s
+      them (HAProxy: on-marked-down shutdown-sessions), client-go sends a ping after
+      30 s, and gives up 15 s later. That is clientReconnect, 0 to 45 s.
 
       Worker nodes
 
       G = node-monitor-grace-period (40 s; 50 s since Kubernetes 1.32) and
-      P = node-monitor-period (5 s). A crashed node becomes NotReady after more than
-      G - 10 s and at most G + P. Its pods are evicted one toleration period (300 s)
+      M = node-monitor-period (5 s). A crashed node becomes NotReady after more than
+      G - 10 s and at most G + M. Its pods are evicted one toleration period (300 s)
       later: 340 to 355 s after the crash with G = 50 s. A new controller manager
       leader starts G anew, so add its takeover for a control-plane node.
       """)

@@ -143,8 +143,13 @@ struct FixConflict {
     of batch: [Proposal], before: CheckReport, after: CheckReport,
     positions: [String: EditSet.Positions]
   ) -> [FixConflict] {
-    let remaining = places(in: after)
+    // Clusters can share a line, and a fix may resolve the finding of only one of them.
+    let remainingByCluster = Dictionary(grouping: after.findings, by: \.cluster).mapValues {
+      places(of: $0, in: after)
+    }
+
     return batch.flatMap(\.findings).compactMap { finding in
+      let remaining = remainingByCluster[finding.cluster] ?? [:]
       let (key, place) = locate(finding, in: before)
       let movedPlace = place.moved(by: positions[key.path])
       guard remaining[key, default: []].contains(where: movedPlace.matches) else { return nil }
@@ -157,7 +162,7 @@ struct FixConflict {
     of batch: [Proposal], before: CheckReport, after: CheckReport,
     positions: [String: EditSet.Positions]
   ) -> [FixConflict] {
-    let oldPlaces = places(in: before)
+    let oldPlaces = places(of: before.findings, in: before)
     let oldErrors = Set(
       before.findings.filter { $0.severity == .error }.map { [$0.cluster, $0.rule] })
     let topologyProposals = Dictionary(
@@ -167,6 +172,12 @@ struct FixConflict {
       oldPlaces[key, default: []].contains { old in
         old.message == place.message || old.moved(by: positions[key.path]).matches(place)
       }
+    }
+
+    // A component that does not start has no takeover time. Its repair matters more than the limit that it reveals.
+    func isRevealedByRepair(_ error: Finding) -> Bool {
+      error.risk.type == Risk.slowTakeover.type
+        && batch.flatMap(\.findings).contains { $0.stopsComponent && $0.cluster == error.cluster }
     }
 
     func isKnownByRule(_ error: Finding) -> Bool {
@@ -181,7 +192,7 @@ struct FixConflict {
       let topologyProposal = topologyProposals[error.cluster]?.first
       // A change of topology moves and rewords a cluster's errors, so only their rules are compared.
       let isKnown = topologyProposal == nil ? isKnownByPlace(place, key: key) : isKnownByRule(error)
-      if isKnown { return nil }
+      if isKnown || isRevealedByRepair(error) { return nil }
 
       return FixConflict(
         path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
@@ -191,8 +202,8 @@ struct FixConflict {
   }
 
   /// Returns the places of the findings, by rule and file.
-  private static func places(in report: CheckReport) -> [Key: [Place]] {
-    let located = report.findings.map { locate($0, in: report) }
+  private static func places(of findings: [Finding], in report: CheckReport) -> [Key: [Place]] {
+    let located = findings.map { locate($0, in: report) }
     return Dictionary(grouping: located, by: \.key).mapValues { $0.map(\.place) }
   }
 

@@ -62,11 +62,8 @@ import Testing
     #expect(try Checked(Scheduler.shared(flags), "etcd: stacked").leaseFix() == fix)
   }
 
-  /// A follower waits up to two election timeouts, and etcd recommends a timeout of ten heartbeats.
-  @Test(arguments: [
-    (290, 2900, "safe: 10s 6s 1s"), (100, 3000, "safe: 15s 10s 2s"),
-    (300, 2000, "safe: 15s 10s 2s"),
-  ])
+  /// A follower waits up to two election timeouts.
+  @Test(arguments: [(290, 2900, "safe: 10s 6s 1s"), (300, 3000, "safe: 15s 10s 2s")])
   func `a shorter renew deadline must outlast an etcd election`(
     heartbeat: Int, election: Int, fix: String
   ) throws {

@@ -16,7 +16,7 @@ import Testing
 
   @Test(arguments: [
     (100, 1000, "raise `controllerTakeover` to 8s\n"),
-    (100, 1100, "set its --heartbeat-interval=100 and --election-timeout=1000"),
+    (100, 1100, "set etcd's --heartbeat-interval=100 and --election-timeout=1000"),
     (250, 5000, "an etcd election takes up to 9.75s"),
   ])
   func `only a long election timeout is worth lowering`(heartbeat: Int, election: Int, text: String)
@@ -156,7 +156,7 @@ import Testing
     let checked = try Checked(files: [
       "etcd.service": Unit.text("etcd", flags) + "Environment=ETCD_DATA_DIR=/var/lib/etcd\n",
       "shop.yaml":
-        "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\nrequirements: {controllerTakeover: 30s}\n",
+        "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\nrequirements: {controllerTakeover: 40s}\n",
     ])
     #expect(checked.assessment.requirements.map(\.status) == [status])
   }

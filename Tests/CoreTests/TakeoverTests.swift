@@ -47,7 +47,8 @@ import Testing
 
   @Test(arguments: [
     ("count: 3", "count: 3", 23.8), ("zones: {a: 3}", "zones: {b: 3}", 23.8),
-    ("zones: {a: 3}", "zones: {a: 1, b: 2}", 33.55), ("zones: {a: 3}", "count: 3", 33.55),
+    // A stated zone also holds a listed member, which adds 10 s and a poll.
+    ("zones: {a: 3}", "zones: {a: 1, b: 2}", 47.95), ("zones: {a: 3}", "count: 3", 33.55),
   ])
   func `an external etcd delays it only if one failure can take down both leaders`(
     nodes: String, members: String, latest: Double
@@ -93,7 +94,7 @@ import Testing
   /// The renew deadline is a second longer than two election timeouts, and at least 3 seconds.
   @Test(arguments: [
     (100, 500, "6.5s", "a slow request"), (100, 1000, "8s", "an etcd election"),
-    (250, 5000, "23.9s", "an etcd election"),
+    (250, 5000, "27.9s", "an etcd election"),
   ])
   func `the shortest limit outlasts an etcd election`(
     heartbeat: Int, election: Int, limit: String, stall: String
@@ -128,8 +129,8 @@ import Testing
   /// With an election timeout of 2.5 s, the renew deadline is at least 6 s, and an election takes 4.9 s.
   @Test(arguments: [
     ("19200ms", "unsafe: 9s 6s 1200ms"), ("18300ms", "unsafe: 9s 6s 1s"),
-    ("17300ms", "unsafe: 8s 6s 1s"),
-    ("15100ms", "unsafe: 8s 6s 500ms"), ("1000s", "unsafe: 600s 400s 80s"),
+    ("17300ms", "unsafe: 9s 6s 500ms"),
+    ("15100ms", "unsafe: 9s 6s 250ms"), ("14900ms", "none"), ("1000s", "unsafe: 600s 400s 80s"),
   ])
   func `the timings shrink in the upstream ratio for as long as possible`(
     limit: String, fix: String
@@ -142,8 +143,8 @@ import Testing
 
   @Test func `timings that meet a limit exactly are kept`() throws {
     let assessment = try Checked(Scheduler.shared("-"), Self.etcd).assessment
-    #expect(assessment.leaseChoice(within: 23_800_000_000) == .keep)
-    #expect(assessment.leaseChoice(within: 23_799_999_999) != .keep)
+    #expect(assessment.failover.leaseChoice(within: 23_800_000_000) == .keep)
+    #expect(assessment.failover.leaseChoice(within: 23_799_999_999) != .keep)
   }
 
   /// etcd rejects a timeout below five heartbeats or above 50 seconds, so the defaults then apply.
@@ -180,7 +181,7 @@ import Testing
     nodes: String, datastore: String, wait: Double?
   ) throws {
     let checked = try Checked("controlPlane: {\(nodes)}", datastore)
-    #expect(checked.cluster.electionBeforeTakeover == wait)
+    #expect(checked.assessment.failover.waits(of: .scheduler).etcdElection == wait ?? 0)
     #expect(checked.assessment.lacksOnlyEtcdTimings(forTakeoverOf: .scheduler) == (wait == nil))
   }
 
@@ -221,7 +222,7 @@ import Testing
     let checked = try Checked(
       "partial: [members]", Scheduler.each(["-", "-"]),
       "etcd: {topology: external, members: [{node: m1}], \(Self.slowFlags)}")
-    #expect(checked.cluster.electionBeforeTakeover == 9.75)
+    #expect(checked.assessment.failover.waits(of: .scheduler).etcdElection == 9.75)
   }
 
   @Test func `the flags of one listed node do not stand for another`() throws {

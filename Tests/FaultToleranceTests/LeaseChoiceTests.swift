@@ -10,7 +10,7 @@ import Testing
   private static let external = "controlPlane: {count: 3}\netcd: {topology: external, count: 3}"
 
   private func choice(_ spec: String, within limit: String) throws -> LeaseChoice {
-    Assessment(cluster(spec)).leaseChoice(within: try GoDuration.parse(limit).get())
+    Assessment(cluster(spec)).failover.leaseChoice(within: try GoDuration.parse(limit).get())
   }
 
   private func text(of choice: LeaseChoice) -> String {
@@ -26,11 +26,12 @@ import Testing
     (stacked, "23.8s", "keep"), (stacked, "23.7s", "14s 9s 1.8s"), (stacked, "10s", "6s 4s 800ms"),
     (stacked, "9.6s", "5s 3s 600ms"), (stacked, "9.1s", "5s 3s 500ms"),
     (stacked, "8s", "5s 3s 250ms"), (stacked, "7.99s", "at least 8s"),
-    // An election can take 10 s here, so the renew deadline must be at least 11 s.
-    (kubespray, "34s", "keep"), (kubespray, "30s", "15s 11s 1s"),
-    (kubespray, "24s", "13s 11s 250ms"), (kubespray, "10s", "at least 23.9s"),
-    // No election delays the takeover, but the renew deadline must still outlast one.
-    (external, "7s", "5s 3s 250ms"), (external, "6s", "at least 6.1s"),
+    // An election can take 10 s here, so the renew deadline must be at least 11 s, and the lease 17 s.
+    (kubespray, "34s", "keep"), (kubespray, "32s", "17s 11s 1s"),
+    (kubespray, "28s", "17s 11s 250ms"), (kubespray, "10s", "at least 27.9s"),
+    // No member fails with a leader, but the renew deadline must still outlast a dead one.
+    (external, "23.8s", "keep"), (external, "20s", "17s 11s 500ms"),
+    (external, "7s", "at least 18.1s"),
   ])
   func `the longest timings that meet the limit are chosen`(
     spec: String, limit: String, expected: String
@@ -54,7 +55,7 @@ import Testing
       Issue.record("the limit should be impossible")
       return
     }
-    #expect(shortest.obstacle == .etcdElection(timeoutMilliseconds: 5000))
+    #expect(shortest.obstacles == [.etcdElection(timeoutMilliseconds: 5000)])
   }
 
   @Test func `no timings are chosen for an unresolved election timeout`() throws {
@@ -65,7 +66,7 @@ import Testing
   }
 
   /// A renewal times out after half the renew deadline, so a delay of 3 s needs a deadline of 7 s.
-  @Test(arguments: [("Ignore", "at least 11.5s"), ("Fail", "6s 4s 800ms")])
+  @Test(arguments: [("Ignore", "at least 13.5s"), ("Fail", "6s 4s 800ms")])
   func `the renew deadline outlasts a webhook that fails open`(policy: String, expected: String)
     throws
   {

@@ -124,7 +124,8 @@ import Testing
     let timings = LeaseTimings(
       lease: lease * LeaseTimings.second, renewDeadline: renew * LeaseTimings.second,
       retryPeriod: retryMilliseconds * 1_000_000)
-    let limit = try #require(TakeoverTimes.latestSeconds(of: [timings], afterElection: election))
+    let limit = try #require(
+      TakeoverTimes.latestSeconds(of: [timings], after: TakeoverWaits(etcdElection: election)))
 
     var random = SeededRandom(3)
     let retry = Double(retryMilliseconds) / 1000

@@ -36,6 +36,7 @@ extension Cluster {
     let components = builder.buildComponents(endpoint: endpoint)
     builder.recordAssumptions(about: components)
     let kubernetesVersion = builder.resolveVersion()
+    builder.resolveInstalledPath(kubernetesVersion: kubernetesVersion)
     let levels = builder.levels
 
     // `statedFacts` copies the assumptions, so they must be recorded by now.

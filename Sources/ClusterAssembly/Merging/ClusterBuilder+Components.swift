@@ -160,7 +160,18 @@ extension ClusterBuilder {
   }
 
   private func statedPath(of component: Component) -> ControllerInstance.Path? {
-    documents.firstResult { $0.part.connections[component] }?.value
+    documents.firstResult { $0.part.connections[component] }?.value ?? installedPath
+  }
+
+  /// Sets the route that kubespray gives the controllers, or records the assumption if its release is unknown.
+  mutating func resolveInstalledPath(kubernetesVersion: Located<String>?) {
+    guard let balancer = documents.firstResult(\.part.kubesprayBalancer),
+      Component.allCases.contains(where: { $0.electsLeader && statedPath(of: $0) == nil })
+    else { return }
+
+    let version = kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }
+    installedPath = .ofKubespray(installing: version)
+    if installedPath == nil { guesses.append(Located(.currentKubespray, balancer)) }
   }
 
   /// Returns the target of `--master`, which overrides the kubeconfig: one node's API server, or

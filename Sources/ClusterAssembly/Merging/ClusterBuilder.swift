@@ -26,6 +26,9 @@ struct ClusterBuilder {
   /// The Terraform files that gave the nodes their failure domains.
   var placementFiles: [FileID] = []
 
+  /// The route to the API that the installer gives the controller manager and the scheduler, if it is known.
+  var installedPath: ControllerInstance.Path?
+
   /// The servers that are not in the same cluster as the others.
   var unjoinedServers: [SeparateServer] = []
 

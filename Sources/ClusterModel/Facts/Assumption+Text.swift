@@ -9,6 +9,11 @@ extension Assumption {
     case .nodesFound(let count):
       "there are no control-plane nodes besides the \(count) that were found"
     case .sameLeaseTimings: "all nodes have the same leader election settings"
+    case .oneListedMember: "each API server lists only one etcd member"
+    case .kubePrismStaysLocal:
+      "KubePrism uses the node's own API server; if it picks another, a takeover can take 30 s longer"
+    case .currentKubespray:
+      "kubespray is 2.31 or later, so the controller manager and the scheduler do not use `loadbalancer_apiserver`"
     case .nodeCount(let count, let isProvisioned):
       "there \(count == 1 ? "is" : "are") \(Words.counted(count, "control-plane node")) "
         + (isProvisioned ? "(one for each provisioned machine)" : "(as you specified)")

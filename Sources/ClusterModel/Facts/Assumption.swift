@@ -9,6 +9,10 @@ public enum Assumption: Hashable, Sendable {
   case nodeCount(Int, isProvisioned: Bool)
   /// The nodes without files have the leader election settings of the others.
   case sameLeaseTimings
+  /// An API server whose --etcd-servers is unknown lists one member, so a dead one delays no takeover.
+  case oneListedMember
+  /// Talos's KubePrism sends the controller manager and the scheduler to the API server on their own node.
+  case kubePrismStaysLocal
   /// There are no etcd members besides those that were found.
   case membersFound(Int)
   /// The datastore that replaces etcd stays up.
@@ -45,6 +49,8 @@ public enum Assumption: Hashable, Sendable {
   case noEtcdKey
   /// An inventory has no etcd group, and its playbooks use an installer's default, so etcd is stacked.
   case noEtcdGroup
+  /// kubespray is 2.31 or later, which does not send the controllers through `loadbalancer_apiserver`.
+  case currentKubespray
   /// No file says which datastore several k3s servers use.
   case embeddedEtcd
   /// Endpoints that match no member belong to the first members.

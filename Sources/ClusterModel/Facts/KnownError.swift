@@ -5,6 +5,8 @@ public struct KnownError: Hashable, Sendable {
   /// The step that follows an error.
   enum Step: Hashable {
     case askMachines, askMembers, listMembers, listAlarms
+    /// Compares this setting with the times for which the API can stall.
+    case compareRenewDeadline(String)
     case other(String)
   }
 
@@ -41,6 +43,8 @@ public struct KnownError: Hashable, Sendable {
       "run `\(EtcdQuery.members.command(for: tool))` and `\(EtcdQuery.clusterStatus.command(for: tool))`, and pass the output to haplan"
     case .listAlarms:
       "run `\(EtcdQuery.alarms.command(for: tool))`, and pass the output to `haplan migrate`"
+    case .compareRenewDeadline(let setting):
+      "check etcd's log for an election or a slow disk at that time, and run `haplan explain timings` to choose \(setting)"
     case .other(let text): text
     }
   }
@@ -101,16 +105,25 @@ public struct KnownError: Hashable, Sendable {
       meaning: "the API server cannot serve requests, often because etcd has no quorum",
       step: .askMachines, provesOutage: true),
     KnownError(
+      messages: [
+        "to renew lease kube-system/plndr-", "to renew lease\" lock=\"kube-system/plndr-",
+        "lost leadership, restarting kube-vip",
+      ],
+      meaning:
+        "kube-vip has lost its lease and dropped the VIP, because the API or etcd was down or slow "
+        + "for longer than its vip_renewdeadline",
+      step: .compareRenewDeadline("vip_renewdeadline")),
+    KnownError(
       messages: ["etcdserver: leader changed", "lost leadership"],
       meaning:
         "a leader was replaced, often because a disk or the network is slower than the timings allow",
       step: .other("run `haplan explain timings`")),
     KnownError(
-      messages: ["leaderelection lost", "failed to renew lease"],
+      messages: ["leaderelection lost", "failed to renew lease", "Failed to renew lease"],
       meaning:
         "a component has lost its lease, because the API or etcd was down or slow for longer than "
         + "its --leader-elect-renew-deadline",
-      step: .askMembers),
+      step: .compareRenewDeadline("--leader-elect-renew-deadline")),
     KnownError(
       messages: [
         "TLS handshake timeout", "the server: EOF", "the server: unexpected EOF", "\": EOF",

@@ -65,6 +65,14 @@ public enum ManagingTool: String, CaseIterable, Sendable {
   /// Whether the tool renews its certificates by itself.
   public var renewsCertificates: Bool { self == .talos || self == .openShift }
 
+  /// The effect of a lost lease as a clause, if it goes beyond a restart of that component.
+  public var effectOfLostLease: String? {
+    // k3s runs every component in one process. RKE2 runs separate pods.
+    guard self == .k3s else { return nil }
+    return
+      "on k3s, a lost lease restarts the whole server, including its API server and etcd member"
+  }
+
   /// The way in which it restores a lost quorum, if the procedure has a well-known name.
   public var recoveryMethod: String? {
     switch self {

@@ -73,6 +73,8 @@ public struct ClusterFragment: Sendable {
   public var overrides: [OverrideFact] = []
   public var flagSets: [FlagSet] = []
   public var connections: [Component: Located<ControllerInstance.Path>] = [:]
+  /// The location of kubespray's `loadbalancer_apiserver`, which some of its releases use for those connections.
+  public var kubesprayBalancer: Span?
   public var balancers: [LoadBalancerFact] = []
   /// The groups that provision machines. A node may name one as its group.
   public var machineGroups: [MachineGroup] = []

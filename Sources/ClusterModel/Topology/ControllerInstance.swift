@@ -1,3 +1,5 @@
+public import Syntax
+
 /// A controller manager or scheduler instance that takes part in leader election.
 public struct ControllerInstance: Sendable {
   /// The route from the instance to the API.
@@ -6,6 +8,18 @@ public struct ControllerInstance: Sendable {
     case local
     /// The control-plane endpoint, through the load balancer.
     case endpoint
+
+    /// Returns the route that kubespray sets up if it has `loadbalancer_apiserver`, or `nil` if the Kubernetes
+    /// version does not show which release of kubespray is in use.
+    ///
+    /// Releases 2.12 to 2.30 point both kubeconfigs at the load balancer (kubeadm-fix-apiserver.yml). Only
+    /// those install Kubernetes up to 1.32, and only later ones install 1.35 or later.
+    public static func ofKubespray(installing version: KubernetesVersion?) -> Path? {
+      guard let version else { return nil }
+
+      if (version.major, version.minor) <= (1, 32) { return .endpoint }
+      return (version.major, version.minor) >= (1, 35) ? .local : nil
+    }
   }
 
   /// The name of its node.

@@ -2,6 +2,24 @@ import Syntax
 
 /// The Raft heartbeat interval and election timeout of one etcd member.
 public struct EtcdTiming: Sendable {
+  /// The timings in milliseconds that a member has if the user sets none.
+  public struct Defaults: Hashable, Sendable {
+    public let heartbeat: Int64
+    public let election: Int64
+
+    /// etcd's own defaults.
+    public static let etcd = Defaults(heartbeat: defaultHeartbeat, election: defaultElectionTimeout)
+    /// The defaults of k3s, RKE2 and RKE, which allow for slow disks (k3s pkg/etcd/etcd.go).
+    public static let rancher = Defaults(heartbeat: 500, election: 5_000)
+    /// The defaults of kubespray (roles/etcd_defaults/defaults/main.yml).
+    public static let kubespray = Defaults(heartbeat: 250, election: 5_000)
+
+    /// The names and values of the flags that set these timings.
+    public var flags: [(String, String)] {
+      [(heartbeatFlag, String(heartbeat)), (electionFlag, String(election))]
+    }
+  }
+
   /// The flag for the heartbeat interval in milliseconds.
   public static let heartbeatFlag = "heartbeat-interval"
   /// The flag for the election timeout in milliseconds.
@@ -26,16 +44,17 @@ public struct EtcdTiming: Sendable {
   /// The election timeout in milliseconds.
   public let election: Fact<Int64>
 
-  public init(_ invocation: Invocation) {
-    heartbeat = Self.value(of: Self.heartbeatFlag, in: invocation, Self.defaultHeartbeat)
-    election = Self.value(of: Self.electionFlag, in: invocation, Self.defaultElectionTimeout)
+  /// Reads the timings of a member, which has the `defaults` unless a flag replaces them.
+  public init(_ invocation: Invocation, defaults: Defaults) {
+    heartbeat = Self.value(of: Self.heartbeatFlag, in: invocation, defaults.heartbeat)
+    election = Self.value(of: Self.electionFlag, in: invocation, defaults.election)
   }
 
   /// Returns a timing. With `--config-file`, etcd ignores all other flags.
   private static func value(
     of flag: String, in invocation: Invocation, _ standard: Int64
   ) -> Fact<Int64> {
-    if invocation.flag("config-file") != nil {
+    if invocation.flag("config-file") != nil, !invocation.hasConfigurationFile {
       return .unknown("etcd reads --\(flag) from its --config-file")
     }
     return invocation.timing(flag, default: standard, parse: milliseconds)

@@ -13,6 +13,21 @@ public struct LeaseTimings: Hashable, Sendable {
     self.retryPeriod = retryPeriod
   }
 
+  /// The defaults of client-go's components.
+  public static let standard = LeaseTimings(
+    lease: LeaderElection.Timing.lease.standard,
+    renewDeadline: LeaderElection.Timing.renewDeadline.standard,
+    retryPeriod: LeaderElection.Timing.retryPeriod.standard)
+
+  /// Returns a copy with other values for some of the durations.
+  public func with(lease: Int64? = nil, renewDeadline: Int64? = nil, retryPeriod: Int64? = nil)
+    -> LeaseTimings
+  {
+    LeaseTimings(
+      lease: lease ?? self.lease, renewDeadline: renewDeadline ?? self.renewDeadline,
+      retryPeriod: retryPeriod ?? self.retryPeriod)
+  }
+
   /// Returns one of the three durations.
   public subscript(timing: LeaderElection.Timing) -> Int64 {
     switch timing {
@@ -63,6 +78,17 @@ public struct LeaseTimings: Hashable, Sendable {
   /// leaders may overlap.
   public var overlapMargin: Int64 {
     storedLease.saturatingSubtract(renewDeadline).saturatingSubtract(retryPeriod)
+  }
+
+  /// The shortest lease that haplan chooses for this renew deadline and retry period.
+  ///
+  /// It is 1.5 times the deadline, because kube-scheduler spends half a deadline on releasing its lease before
+  /// it exits. It also has room for one retry and a second of clock drift.
+  public var shortestSafeLease: Int64 {
+    let halfRoundedUp = renewDeadline / 2 + renewDeadline % 2
+    return max(
+      renewDeadline.saturatingAdd(halfRoundedUp),
+      renewDeadline.saturatingAdd(retryPeriod).saturatingAdd(Self.second))
   }
 }
 

@@ -9,157 +9,150 @@ package enum LeaseChoice: Sendable, Equatable {
   case set(LeaseTimings, on: [Component])
   /// No safe timings meet the limit.
   case impossible(ShortestTakeover)
-  /// etcd's timings are unresolved, so no renew deadline is known to be safe.
+  /// etcd's timings are unknown, so no renew deadline is known to be safe.
   case unknown
 }
 
-/// The shortest limit on the takeover time that safe timings can meet.
-package struct ShortestTakeover: Sendable, Equatable {
-  /// The limit in nanoseconds, rounded up to a tenth of a second.
-  package let limit: Int64
-  package let obstacle: Stall
-
-  /// The limit and its cause, as a clause.
-  package var reason: String {
-    "the shortest possible limit is \(GoDuration.format(limit)), because the renew deadline must "
-      + "outlast \(obstacle.text)"
-  }
-}
-
-/// A period in which a healthy leader cannot renew its lease. It exits if that exceeds its renew deadline.
-package enum Stall: Sendable, Equatable {
-  case etcdElection(timeoutMilliseconds: Int64)
-  /// A load balancer keeps routing the leader's requests to a failed API server.
-  case healthCheck(detectionMilliseconds: Int64)
-  /// Webhooks that fail open delay each renewal until they time out.
-  case webhooks(names: [String], seconds: Int)
-  /// The API is briefly slow, which can happen in any cluster.
-  case slowRequest
-
-  /// The shortest renew deadline in whole seconds that outlasts the stall.
-  fileprivate var renewSeconds: Int64 {
-    func roundedUp(milliseconds: Int64) -> Int64 { milliseconds.saturatingAdd(999) / 1000 }
-
-    return switch self {
-    // Followers wait up to two timeouts, and the leader then needs time for its request.
-    case .etcdElection(let timeout): roundedUp(milliseconds: 2 * timeout) + 1
-    case .healthCheck(let detection): roundedUp(milliseconds: detection)
-    // A request times out after half the renew deadline.
-    case .webhooks(_, let seconds): Int64(seconds).saturatingMultiply(2).saturatingAdd(1)
-    case .slowRequest: 3
-    }
-  }
-
-  fileprivate var text: String {
-    switch self {
-    case .etcdElection(let timeout):
-      return "an etcd election (--\(EtcdTiming.electionFlag)=\(timeout))"
-    case .healthCheck(let detection):
-      let duration = GoDuration.format(detection.saturatingMultiply(1_000_000))
-      return "the load balancer's health check, which takes \(duration) to drop an API server"
-    case .webhooks(let names, let seconds):
-      return "the \(seconds)s timeout of \(Words.noun("webhook", for: names.count)) "
-        + Words.few(names)
-    case .slowRequest: return "a slow request"
-    }
-  }
-}
-
-extension Assessment {
+extension FailoverModel {
   /// Chooses the longest timings that meet a limit in nanoseconds, and that no rule reports. It never
   /// changes etcd's timings, which may be long because a disk or a link is slow.
-  ///
-  /// - Parameter proposed: Timings to consider in place of the current ones.
-  package func leaseChoice(within limit: Int64, proposing proposed: LeaseTimings? = nil)
-    -> LeaseChoice
-  {
-    guard let election = cluster.electionBeforeTakeover else { return .unknown }
+  package func leaseChoice(within limit: Int64) -> LeaseChoice {
+    guard !hasUnknownWait else { return .unknown }
 
-    let limitSeconds = Double(limit) / 1e9
-    func seconds(_ replicas: [LeaseTimings]) -> Double {
-      TakeoverTimes.latestSeconds(of: replicas, afterElection: election) ?? .infinity
-    }
-
-    var current: [Component: Double] = [:]
-    for component in Component.electing {
-      current[component] = (proposed.map { [$0] } ?? replicaTimings(of: component)).map(seconds)
-    }
-    let slow = Component.electing.filter { (current[$0] ?? 0) > limitSeconds }
+    let model = worstCase
+    let slow = Component.electing.filter { model.exceeds(limit, by: $0) }
     if slow.isEmpty { return .keep }
+    guard elections != nil else { return .unknown }
 
-    guard let stall = longestStall(of: slow) else { return .unknown }
-    let candidates = Self.candidateTimings(minRenewSeconds: stall.renewSeconds)
-    if let longest = candidates.first(where: { seconds([$0]) <= limitSeconds }) {
-      return .set(longest, on: slow)
+    if let timings = model.longestTimings(for: slow, within: limit) {
+      return .set(timings, on: slow)
     }
-
-    // Timings that the user has tuned may be quicker than any candidate.
-    let quickest = candidates.suffix(1).map { seconds([$0]) } + [current.values.max() ?? .infinity]
-    let milliseconds = Int64(((quickest.min() ?? 0) * 1000).rounded())
-    let tenths = (milliseconds + 99) / 100
-    return .impossible(ShortestTakeover(limit: tenths * 100_000_000, obstacle: stall))
+    return .impossible(model.shortestTakeover(of: slow, guesses: guesses))
   }
 
-  /// Returns the stall that needs the longest renew deadline, or `nil` if etcd's timings are unresolved.
-  private func longestStall(of components: [Component]) -> Stall? {
-    guard let elections = cluster.etcdElections else { return nil }
-    var stalls: [Stall] = elections.map {
-      .etcdElection(timeoutMilliseconds: $0.timeoutMilliseconds)
-    }
-
-    if components.contains(where: componentsUsingEndpoint.contains) {
-      let detections = failoverBalancers.flatMap { balancer in
-        balancer.listedBackends.compactMap { balancer.check(of: $0)?.detection }
-      }
-      stalls += detections.map { .healthCheck(detectionMilliseconds: $0) }
-    }
-
-    let webhooks = cluster.failOpenWebhooks(delaying: .leases)
-    let delay = webhooks.map(\.timeoutSeconds).reduce(0, +)
-    stalls += [.webhooks(names: webhooks.map(\.name), seconds: delay), .slowRequest]
-
-    // The first one wins a tie, so that etcd's setting is named.
-    return stalls.max { $0.renewSeconds < $1.renewSeconds }
-  }
-
-  /// The longest renew deadline that haplan chooses. It is far above OpenShift's 107 seconds.
-  private static let maxRenewSeconds: Int64 = 400
-
-  /// Returns timings from the longest to the shortest. No duration grows from one to the next.
+  /// Returns the timings that correct a fault of one replica, best first. Each is for a fix of its own.
   ///
-  /// They first shrink in the upstream ratio of 15:10:2, until the renew deadline reaches its minimum.
-  /// Then the retry period drops to a second, and the lease shrinks until it only has room for one retry
-  /// and a second of clock drift. Last, the retry period is halved twice. A Lease stores whole seconds.
-  private static func candidateTimings(minRenewSeconds: Int64) -> [LeaseTimings] {
-    let second = LeaseTimings.second
-    let minRenew = min(minRenewSeconds, maxRenewSeconds)
-    func timings(lease: Int64, renew: Int64, maxRetry: Int64 = .max) -> LeaseTimings {
-      LeaseTimings(
-        lease: lease * second, renewDeadline: renew * second,
-        retryPeriod: min(renew * second / 5, maxRetry))
-    }
+  /// Under a limit on the takeover time, a correction that misses the limit gives way to one that meets it.
+  /// `component` is `nil` for a lease that no limit covers, such as kube-vip's.
+  package func leaseChoices(
+    correcting fault: LeaseFault, in timings: LeaseTimings, of component: Component?
+  ) -> [LeaseTimings] {
+    let model = worstCase
+    let components = [component].compactMap(\.self)
+    let repair = LeaseRepair(
+      timings, stalls: model.stalls(of: components), areStallsComplete: elections != nil)
 
-    let minProportionalLease = (3 * minRenew + 1) / 2
-    let minLease = minRenew + 2
-    let proportional = (minProportionalLease...maxRenewSeconds * 3 / 2).reversed().map {
-      timings(lease: $0, renew: $0 * 2 / 3)
+    return repair.corrections(of: fault).map { corrected in
+      // A round lease is easier to read, but a lease for a stall grows only as far as it must.
+      let preferred = fault == .stall ? corrected : repair.roundingLease(of: corrected)
+      guard let component, !hasUnknownWait,
+        let limit = cluster.stated.requirements?.controllerTakeover?.value
+      else { return preferred }
+
+      // The defaults need no new retry period, for which an installer may have no variable.
+      let defaults: [LeaseTimings] = repair.isStalled(.standard) ? [] : [.standard]
+      let fitting = ([preferred, corrected] + defaults).first {
+        model.meets(limit, with: $0, for: component)
+      }
+      return fitting ?? model.longestTimings(for: components, within: limit) ?? corrected
     }
-    let shorterLeases = (minLease...minProportionalLease).reversed().map {
-      timings(lease: $0, renew: minRenew, maxRetry: second)
-    }
-    let quickerRetries = [second / 2, second / 4].map {
-      timings(lease: minLease, renew: minRenew, maxRetry: $0)
-    }
-    return proportional + shorterLeases + quickerRetries
   }
-}
 
-extension Cluster {
-  /// Returns the webhooks that fail open, and whose timeouts add up to the longest delay of a request.
-  /// Mutating webhooks run one after another, and validating ones in parallel.
-  package func failOpenWebhooks(delaying block: Webhook.Block) -> [Webhook] {
-    let open = stated.webhooks.filter { !$0.failsClosed && $0.blocks.contains(block) }
-    let validating = open.filter { !$0.isMutating }.max { $0.timeoutSeconds < $1.timeoutSeconds }
-    return open.filter(\.isMutating) + [validating].compactMap(\.self)
+  /// The upstream defaults, or the shortest safe timings if a stall outlasts those.
+  package var safeStandardTimings: LeaseTimings {
+    let isStalled = worstCase.stalls(of: []).contains {
+      $0.outlasts(renewDeadline: LeaseTimings.standard.renewDeadline)
+    }
+    guard isStalled else { return .standard }
+
+    return leaseChoices(correcting: .stall, in: .standard, of: nil).first ?? .standard
+  }
+
+  /// Returns whether a component would meet a limit in nanoseconds if every replica had these timings.
+  package func meets(_ limit: Int64, with timings: LeaseTimings, for component: Component) -> Bool {
+    latestSeconds(of: component, with: [timings]) <= Double(limit) / 1e9
+  }
+
+  /// Returns the guess without which a limit in nanoseconds is not met, if there is one.
+  func gap(toMeet limit: Int64) -> EvidenceGap? {
+    let model = worstCase
+    guard Component.electing.contains(where: { model.exceeds(limit, by: $0) }) else { return nil }
+
+    return guesses.firstResult { EvidenceGap($0, in: cluster) }
+  }
+
+  /// Returns whether the known timings of a component miss a limit in nanoseconds.
+  private func exceeds(_ limit: Int64, by component: Component) -> Bool {
+    guard let replicas = assessment.replicaTimings(of: component) else { return false }
+    return latestSeconds(of: component, with: replicas) > Double(limit) / 1e9
+  }
+
+  private func latestSeconds(of component: Component, with replicas: [LeaseTimings]) -> Double {
+    TakeoverTimes.latestSeconds(of: replicas, after: waits(of: component)) ?? .infinity
+  }
+
+  // MARK: Candidates
+
+  /// Returns the longest safe timings with which all of these components meet a limit in nanoseconds.
+  private func longestTimings(for components: [Component], within limit: Int64) -> LeaseTimings? {
+    guard elections != nil else { return nil }
+
+    let componentWaits = components.map(waits)
+    return candidates(for: components).first { timings in
+      componentWaits.allSatisfy { waits in
+        let seconds = TakeoverTimes.latestSeconds(of: [timings], after: waits) ?? .infinity
+        return seconds <= Double(limit) / 1e9
+      }
+    }
+  }
+
+  private func shortestTakeover(of slow: [Component], guesses: [Assumption]) -> ShortestTakeover {
+    let stalls = stalls(of: slow)
+    let quickestCandidate = Array(candidates(for: slow).suffix(1))
+
+    // Timings that the user has tuned may be quicker than any candidate, and count unless a stall outlasts them.
+    let seconds = Component.electing.compactMap { component -> Double? in
+      guard let replicas = assessment.replicaTimings(of: component) else { return nil }
+      let current = latestSeconds(of: component, with: replicas)
+      guard slow.contains(component) else { return current }
+
+      let isStalled = replicas.contains { timings in
+        stalls.contains { $0.outlasts(renewDeadline: timings.renewDeadline) }
+      }
+      let retimed = latestSeconds(of: component, with: quickestCandidate)
+      return isStalled ? retimed : min(current, retimed)
+    }
+    let milliseconds = Int64(((seconds.max() ?? 0) * 1000).rounded())
+    let tenths = (milliseconds + 99) / 100
+
+    let longest = stalls.map(\.safeRenewSeconds).max()
+    let obstacles = stalls.filter { $0.safeRenewSeconds == longest }
+    return ShortestTakeover(
+      limit: tenths * 100_000_000,
+      // A slow request is worth naming only if nothing else needs as long a deadline.
+      obstacles: obstacles.count > 1 ? obstacles.filter { $0 != .slowRequest } : obstacles,
+      loadBalancerWait: slow.map { waits(of: $0).loadBalancer }.max() ?? 0, guesses: guesses)
+  }
+
+  /// Returns safe timings from the longest to the shortest. No duration grows from one to the next.
+  ///
+  /// They shrink in the upstream ratio of 15:10:2, until the renew deadline reaches the minimum that the
+  /// stalls allow. After that, only the retry period shrinks. A Lease stores whole seconds.
+  private func candidates(for components: [Component]) -> [LeaseTimings] {
+    let second = LeaseTimings.second
+    func timings(lease: Int64, maxRetry: Int64 = .max) -> LeaseTimings {
+      let renewDeadline = lease * 2 / 3 * second
+      return LeaseTimings(
+        lease: lease * second, renewDeadline: renewDeadline,
+        retryPeriod: min(renewDeadline / 5, maxRetry))
+    }
+
+    let minLease = (3 * stalls(of: components).safeRenewSeconds + 1) / 2
+    let maxLease = LeaseRepair.maxRenewSeconds * 3 / 2
+    let proportional = (minLease...maxLease).reversed().map { timings(lease: $0) }
+    let quickerRetries = [second, second / 2, second / 4].map {
+      timings(lease: minLease, maxRetry: $0)
+    }
+    return proportional + quickerRetries
   }
 }

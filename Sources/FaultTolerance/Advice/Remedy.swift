@@ -60,7 +60,7 @@ package enum Remedy: Sendable {
       stated.webhooks.removeAll { dependency.kind == .webhook && $0.name == dependency.name }
     case .restore: stated.dependencies[index].hasFailed = false
     case .retime(let components, let timings):
-      return components.reduce(cluster) { Self.setting(Self.flags(timings), of: $1, in: $0) }
+      return components.reduce(cluster) { $0.setting(Self.flags(timings), of: $1) }
     case .reissue(_, let host):
       for index in stated.maintenance.certificates.indices {
         stated.maintenance.certificates[index].names?.append(host)
@@ -77,30 +77,33 @@ package enum Remedy: Sendable {
   package static func flags(_ timings: LeaseTimings) -> [(name: String, value: String)] {
     LeaderElection.Timing.allCases.map { ($0.flag, GoDuration.format(timings[$0])) }
   }
+}
 
-  private static func setting(
-    _ values: [(name: String, value: String)], of component: Component, in cluster: Cluster
+extension Cluster {
+  /// Returns the cluster with other values for flags of a component, on the replicas that `isAffected` selects.
+  package func setting(
+    _ values: [(name: String, value: String)], of component: Component,
+    where isAffected: (Invocation) -> Bool = { _ in true }
   ) -> Cluster {
-    let span = cluster.anchor
     let flags = values.map {
-      Flag(name: $0, value: .text($1), nameSpan: span, valueSpan: span, entrySpan: span)
+      Flag(name: $0, value: .text($1), nameSpan: anchor, valueSpan: anchor, entrySpan: anchor)
     }
     let set = FlagSet(
-      component: component, flags: flags, style: .mapping(stringsOnly: false), anchor: span,
+      component: component, flags: flags, style: .mapping(stringsOnly: false), anchor: anchor,
       format: .haplan)
+
     func changed(_ invocation: Invocation) -> Invocation {
-      invocation.component == component
-        ? invocation.overridden(by: set, at: cluster.flagSets.count) : invocation
+      guard invocation.component == component, isAffected(invocation) else { return invocation }
+      return invocation.overridden(by: set, at: flagSets.count)
     }
     func changed(_ instance: ControllerInstance) -> ControllerInstance {
       ControllerInstance(
         name: instance.name, node: instance.node, invocation: changed(instance.invocation),
         path: instance.path, remoteAPIServer: instance.remoteAPIServer)
     }
-    return cluster.with(
-      controllerManagers: cluster.controllerManagers.map(changed),
-      schedulers: cluster.schedulers.map(changed), flagSets: cluster.flagSets + [set],
-      invocations: cluster.invocations.map(changed))
+    return with(
+      controllerManagers: controllerManagers.map(changed), schedulers: schedulers.map(changed),
+      flagSets: flagSets + [set], invocations: invocations.map(changed))
   }
 }
 
@@ -127,7 +130,9 @@ extension Assessment {
 
   /// Returns the change of timings that a limit on the takeover time needs, if one is possible.
   func retiming(within limit: Int64) -> Remedy? {
-    guard case .set(let timings, let components) = leaseChoice(within: limit) else { return nil }
+    guard case .set(let timings, let components) = failover.leaseChoice(within: limit) else {
+      return nil
+    }
     return .retime(components, timings)
   }
 }

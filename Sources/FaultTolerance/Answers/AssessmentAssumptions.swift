@@ -73,12 +73,21 @@ extension Cluster {
 }
 
 extension Assessment {
-  /// The assumption that the nodes without files fail over as those with files do.
-  package var assumedLeaseTimings: Assumption? {
-    let areCopied = Component.electing.contains {
+  /// The assumptions about failover that no reader has recorded.
+  package var failoverAssumptions: [Assumption] {
+    var assumptions: [Assumption] = []
+
+    let areTimingsCopied = Component.electing.contains {
       representativeInvocations(of: $0) != nil && takeover(of: $0) != .unknown
     }
-    return areCopied ? .sameLeaseTimings : nil
+    if areTimingsCopied { assumptions.append(.sameLeaseTimings) }
+
+    // The others matter only to a user who relies on the takeover time.
+    guard cluster.stated.requirements?.controllerTakeover != nil else { return assumptions }
+
+    if failover.guesses.contains(.oneListedMember) { assumptions.append(.oneListedMember) }
+    if cluster.managingTool == .talos { assumptions.append(.kubePrismStaysLocal) }
+    return assumptions
   }
 
   /// Every assumption on which the result of a requirement may rest.
@@ -86,7 +95,7 @@ extension Assessment {
     var premises: [Assumption] = []
     if let nodeCount = cluster.assumedNodeCount { premises.append(nodeCount) }
     if let memberCount = cluster.assumedMemberCount { premises.append(memberCount) }
-    if let assumedLeaseTimings { premises.append(assumedLeaseTimings) }
+    premises += failoverAssumptions
     if let assumedSharedAddress { premises.append(assumedSharedAddress) }
     return premises + cluster.stated.guesses.map(\.value) + cluster.datastoreAssumptions
   }

@@ -4,22 +4,24 @@ extension Assessment {
   /// Returns the time from a leader's crash until a standby controller manager or scheduler takes
   /// over.
   ///
-  /// The worst case includes an etcd election if one failure can take down both leaders. The mean does
-  /// not, and requires a known number of replicas with identical timings.
+  /// The worst case includes every wait of `FailoverModel`. The mean does not, and requires a known
+  /// number of replicas with identical timings.
   ///
   /// The time is unknown if there is one replica, if the flags are unknown, invalid or disable leader
-  /// election, or if it depends on an unresolved timing of etcd.
+  /// election, or if it depends on an unknown timing of etcd.
   package func takeover(of component: Component) -> Takeover {
-    guard let election = cluster.electionBeforeTakeover else { return .unknown }
-    return takeover(of: component, afterElection: election)
+    let model = failover
+    guard !model.hasUnknownWait else { return .unknown }
+
+    return takeover(of: component, after: model.waits(of: component))
   }
 
-  /// Returns the takeover time if etcd has no leader for the first `election` seconds.
-  package func takeover(of component: Component, afterElection election: Double) -> Takeover {
+  /// Returns the takeover time if these waits delay the standbys.
+  package func takeover(of component: Component, after waits: TakeoverWaits) -> Takeover {
     let replicaCount = cluster.invocations(of: component).count
     let standbys = cluster.isControlPlaneComplete ? replicaCount - 1 : nil
     guard standbys != 0, let replicas = replicaTimings(of: component),
-      let latest = TakeoverTimes.latestSeconds(of: replicas, afterElection: election)
+      let latest = TakeoverTimes.latestSeconds(of: replicas, after: waits)
     else { return .unknown }
 
     let times = replicas.compactMap(TakeoverTimes.init)
@@ -31,9 +33,30 @@ extension Assessment {
       latestSeconds: latest, marginSeconds: times.map(\.marginSeconds).min())
   }
 
-  /// Returns whether only an unresolved timing of etcd keeps the takeover time unknown.
+  /// Returns the takeover time without the wait for a dead etcd member. `diff` ranks revisions by it, because
+  /// a complete --etcd-servers list is worth that wait.
+  package func takeoverWithOneListedMember(of component: Component) -> Takeover {
+    var waits = failover.waits(of: component)
+    waits.includesDeadMember = false
+    return takeover(of: component, after: waits)
+  }
+
+  /// Returns whether only an unknown timing of etcd keeps the takeover time unknown.
   package func lacksOnlyEtcdTimings(forTakeoverOf component: Component) -> Bool {
-    cluster.electionBeforeTakeover == nil && takeover(of: component, afterElection: 0) != .unknown
+    failover.hasUnknownWait && takeover(of: component, after: TakeoverWaits()) != .unknown
+  }
+
+  /// The waits that make the takeover of this component longer than its lease timings do.
+  package func effectiveWaits(of component: Component) -> TakeoverWaits {
+    var waits = failover.waits(of: component)
+    var withoutElection = waits
+    withoutElection.etcdElection = 0
+
+    // An election that ends before the standby's next poll delays nothing.
+    let isElectionHidden =
+      takeover(of: component, after: waits) == takeover(of: component, after: withoutElection)
+    if isElectionHidden { waits.etcdElection = 0 }
+    return waits
   }
 
   /// Returns the timings of each replica, or `nil` unless all are known to elect a leader with known timings.

@@ -17,6 +17,8 @@ package struct EvidenceGap: Sendable {
     /// Those of them that need the path from clients to the API servers.
     case clientAccess
     case takeover
+    /// The limits on the takeover time that are not met if the assumption is wrong.
+    case slowerTakeover
   }
 
   let reach: Reach
@@ -25,10 +27,6 @@ package struct EvidenceGap: Sendable {
   /// The imperative that closes the gap.
   package let step: String
   package var span: Span?
-
-  static let hiddenEtcdTimings = EvidenceGap(
-    reach: .takeover, reason: "etcd's election timeout may be set in options that were not read",
-    step: "add the file that sets the rest of etcd's options")
 
   private static let inConfig = "under `clusters` in .haplan.yaml"
 }
@@ -46,7 +44,7 @@ extension EvidenceGap {
       .etcdTopology,
       .evenSpread(_, ofNamedMachines: false),
       .sharedLeaseFlags, .secondsWithoutUnit, .keyIsRequirement, .existingBalancer, .layer2Network,
-      .dumpIsCurrent, .oneInventory:
+      .dumpIsCurrent, .oneInventory, .kubePrismStaysLocal:
       return nil
     case .allEtcdEndpoints where isSpec, .noLocalEtcdMember where isSpec,
       .noLocalAPIServer where isSpec, .sharedAddress where cluster.listsBalancers:
@@ -96,6 +94,10 @@ extension EvidenceGap {
     case .forwardedEndpoint:
       (reach, step) = (.clientAccess, "use the load balancers' port in the endpoint")
     case .sameLeaseTimings: (reach, step) = (.takeover, "add the manifests of the other nodes")
+    case .oneListedMember:
+      (reach, step) = (.slowerTakeover, "add the file that sets the value of --etcd-servers")
+    case .currentKubespray:
+      (reach, step) = (.slowerTakeover, "set `connectsTo` for both components in a spec")
     }
     reason = "haplan only assumes that \(assumption.text)"
     span = cluster.stated.guesses.first { $0.value == assumption }?.span

@@ -65,7 +65,7 @@ extension Assessment {
       case .domains: failures?.contains { cluster.levels.contains($0.className) } ?? true
       case .domain(let level): failures?.contains { $0.className == level } ?? true
       case .clientAccess: needsClientAccess(service) && scope == nil
-      case .takeover: false
+      case .takeover, .slowerTakeover: false
       }
     }
     if let gap { return .gap(gap) }

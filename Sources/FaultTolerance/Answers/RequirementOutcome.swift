@@ -237,12 +237,14 @@ extension Assessment {
 
   private func outcome(ofTakeover limit: Located<Int64>) -> RequirementOutcome {
     let limitSeconds = Double(limit.value) / 1e9
+    let model = failover
     var latest: [Component: Double] = [:]
     for component in Component.electing {
-      // If etcd's timings are unresolved, the lease alone can still exceed the limit.
-      let leaseAlone = takeover(of: component, afterElection: 0).latestSeconds ?? 0
-      latest[component] =
-        takeover(of: component).latestSeconds ?? (leaseAlone > limitSeconds ? leaseAlone : nil)
+      guard let seconds = takeover(of: component, after: model.waits(of: component)).latestSeconds
+      else { continue }
+
+      // If etcd's timings are unknown, the rest can still exceed the limit.
+      if !model.hasUnknownWait || seconds > limitSeconds { latest[component] = seconds }
     }
 
     // One slow component breaks the requirement, but meeting it needs the times of all components.
@@ -263,9 +265,7 @@ extension Assessment {
     if let gap = evidenceGaps.first(where: { $0.reach == .takeover }) {
       return outcome.unproven(because: .gap(gap))
     }
-    if cluster.canLoseBothLeaders, cluster.mayHideEtcdTimings {
-      return outcome.unproven(because: .gap(.hiddenEtcdTimings))
-    }
+    if let gap = model.gap(toMeet: limit.value) { return outcome.unproven(because: .gap(gap)) }
     if let startupDoubt = cluster.stated.doubts.first(where: { $0.effect == .outage }) {
       return outcome.unproven(because: .gap(EvidenceGap(startupDoubt)))
     }

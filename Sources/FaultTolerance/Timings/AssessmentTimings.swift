@@ -22,18 +22,11 @@ extension Assessment {
   /// quorum.
   private var etcdElection: Takeover {
     let voters = cluster.etcd.voters.count
-    guard cluster.etcd.isComplete, voters >= 3 else { return .unknown }
-    let timings = cluster.invocations(of: .etcd).map(EtcdTiming.init)
-    let defaults = cluster.defaultEtcdTiming
-    func value(_ facts: [Fact<Int64>], _ standard: Int64) -> Int64? {
-      commonValue(
-        facts.map { if case .defaulted = $0 { standard } else { $0.value } }, orNone: standard)
-    }
-    guard let heartbeat = value(timings.map(\.heartbeat), defaults.heartbeat),
-      let election = value(timings.map(\.election), defaults.election),
-      let timing = ElectionTiming(
-        heartbeatMilliseconds: heartbeat, electionMilliseconds: election)
+    let members = cluster.invocations(of: .etcd)
+    guard cluster.etcd.isComplete, voters >= 3, let elections = cluster.etcdElections,
+      elections.count >= members.count, let timing = commonValue(elections), !timing.isAssumed
     else { return .unknown }
+
     return Takeover(
       earliestSeconds: timing.earliestSeconds,
       meanSeconds: timing.meanSeconds(survivors: voters - 1), latestSeconds: timing.latestSeconds)
@@ -101,10 +94,8 @@ extension Assessment {
   }
 
   /// Returns the value that all share, or `nil` if one is unknown or differs.
-  private func commonValue<Value: Equatable>(_ values: [Value?], orNone standard: Value? = nil)
-    -> Value?
-  {
-    guard let first = values.first else { return standard }
+  private func commonValue<Value: Equatable>(_ values: [Value?]) -> Value? {
+    guard let first = values.first else { return nil }
     return values.allSatisfy { $0 == first } ? first : nil
   }
 
@@ -127,41 +118,17 @@ extension Cluster {
   /// The installer whose defaults apply to the components. A unit or a pod shows every flag that
   /// its installer has set.
   private var installerWithDefaults: ManagingTool? {
-    let showsFlags = flagSets.contains {
-      $0.format.has(.describesPods) || [.systemdUnit, .environmentFile].contains($0.format)
-    }
-    return showsFlags ? nil : managingTool
-  }
-
-  /// etcd's timers in milliseconds, unless a flag sets them (k3s pkg/etcd/etcd.go, kubespray's role defaults).
-  package var defaultEtcdTiming: (heartbeat: Int64, election: Int64) {
-    etcdTiming(setBy: installerWithDefaults)
-  }
-
-  /// Returns the timers that an installer gives etcd, in milliseconds.
-  package func etcdTiming(setBy installer: ManagingTool?) -> (heartbeat: Int64, election: Int64) {
-    switch installer {
-    case .k3s where etcd.topology?.value != .external,
-      .rke2 where etcd.topology?.value != .external:
-      (500, 5000)
-    case .kubespray: (250, 5000)
-    default: (EtcdTiming.defaultHeartbeat, EtcdTiming.defaultElectionTimeout)
-    }
+    flagSets.contains(where: \.isInstalledConfig) ? nil : managingTool
   }
 
   /// Returns the defaults of a component that its units or pods keep, although the installer has others.
   package func defaultsUnlikeInstaller(of component: Component) -> [(key: String, value: String)] {
-    guard installerWithDefaults == nil else { return [] }
-
     switch component {
-    case .etcd where defaultEtcdTiming != etcdTiming(setBy: managingTool):
-      return [
-        ("heartbeat-interval", "\(defaultEtcdTiming.heartbeat)"),
-        ("election-timeout", "\(defaultEtcdTiming.election)"),
-      ]
-    case .controllerManager where managingTool == .kubespray:
-      return defaultNodeGracePeriod.map { [("node-monitor-grace-period", "\($0)s")] } ?? []
-    default: return []
+    case .etcd where defaultEtcdTiming != etcdDefaultsOfInstaller ?? .etcd:
+      defaultEtcdTiming.flags
+    case .controllerManager where managingTool == .kubespray && installerWithDefaults == nil:
+      defaultNodeGracePeriod.map { [("node-monitor-grace-period", "\($0)s")] } ?? []
+    default: []
     }
   }
 

@@ -14,12 +14,6 @@ extension Assessment {
     }
   }
 
-  /// The components that reach the API through the endpoint, and so depend on its load balancers.
-  package var componentsUsingEndpoint: [Component] {
-    [(Component.controllerManager, cluster.controllerManagers), (.scheduler, cluster.schedulers)]
-      .filter { $0.1.contains { $0.path == .endpoint && $0.remoteAPIServer == nil } }.map(\.0)
-  }
-
   /// The known load balancers that have another API server to fail over to.
   var failoverBalancers: [LoadBalancer] {
     model.clientPath.knownBalancers(in: cluster).filter { Set(model.backends[$0]).count > 1 }
@@ -44,14 +38,23 @@ extension Assessment {
     return Takeover(earliestSeconds: 0, latestSeconds: min(limit, Double(longest) / 1000))
   }
 
-  /// A standby whose own connection hangs sees the expired lease only after it has reconnected.
+  /// The longest time until a client of the endpoint has left a dead API server. Its own ping ends the
+  /// connection if nothing is known to do so earlier.
+  var reconnectionSeconds: Double {
+    let limit = Double(Self.clientPingSeconds)
+    let checks = backendChecks
+    let detections = checks.compactMap { $0?.closesConnections == true ? $0?.detection : nil }
+    guard detections.count == checks.count, let slowest = detections.max() else { return limit }
+
+    // The same failure may also take down the load balancer that holds the VIP.
+    return min(limit, max(Double(slowest) / 1000, vipFailover.latestSeconds ?? 0))
+  }
+
+  /// The takeover time of the standbys whose connections the load balancers leave open.
   var takeoverAfterHang: Takeover {
-    let takeovers = componentsUsingEndpoint.map { takeover(of: $0) }
-    guard !balancersKeepingConnections.isEmpty,
-      let earliest = takeovers.compactMap(\.earliestSeconds).min(),
-      let latest = takeovers.compactMap(\.latestSeconds).max()
-    else { return .unknown }
-    return Takeover(
-      earliestSeconds: earliest, latestSeconds: latest + Double(Self.clientPingSeconds))
+    guard !balancersKeepingConnections.isEmpty else { return .unknown }
+
+    let takeovers = failover.componentsUsingEndpoint.map { takeover(of: $0) }
+    return .covering(takeovers.filter { $0 != .unknown })
   }
 }

@@ -1,23 +1,32 @@
+internal import ClusterModel
+
 /// The time that etcd has no leader after a leader crash.
 ///
 /// A follower starts an election after a uniformly random E to 2E − 1 ticks without a heartbeat. A
 /// tick is one heartbeat interval, and E is the election timeout in ticks (raft `tickElection`,
 /// `resetRandomizedElectionTimeout`).
-struct ElectionTiming {
+struct ElectionTiming: Hashable {
   let heartbeatMilliseconds: Int64
   let timeoutMilliseconds: Int64
-  /// The election timeout in ticks.
-  let ticks: Int
+  /// Whether etcd's defaults replace values that the input neither states nor rules out.
+  var isAssumed = false
 
   /// Returns `nil` if etcd would reject the timings.
   init?(heartbeatMilliseconds: Int64, electionMilliseconds: Int64) {
-    guard heartbeatMilliseconds > 0, electionMilliseconds <= 50_000,
-      electionMilliseconds / heartbeatMilliseconds >= 5
+    guard heartbeatMilliseconds > 0, electionMilliseconds <= EtcdTiming.maximumElectionTimeout,
+      electionMilliseconds / heartbeatMilliseconds >= EtcdTiming.minimumHeartbeatRatio
     else { return nil }
     self.heartbeatMilliseconds = heartbeatMilliseconds
     timeoutMilliseconds = electionMilliseconds
-    ticks = Int(electionMilliseconds / heartbeatMilliseconds)
   }
+
+  init(_ defaults: EtcdTiming.Defaults) {
+    heartbeatMilliseconds = defaults.heartbeat
+    timeoutMilliseconds = defaults.election
+  }
+
+  /// The election timeout in ticks.
+  var ticks: Int { Int(timeoutMilliseconds / heartbeatMilliseconds) }
 
   /// The best case, in which the last heartbeat is one interval old and the first tick is
   /// immediate.

@@ -1,93 +1,104 @@
 package import ClusterModel
 internal import Syntax
 
-/// The etcd elections that a lease has to outlast.
+/// Resolves etcd's timings. Each one is stated, a default, or unknown.
 extension Cluster {
-  /// The timings of each etcd member, or `nil` if a flag has a value that could not be resolved.
-  ///
-  /// A timing that the input does not state is the installer's default, or else etcd's. So is one that
-  /// etcd would reject, because another finding reports that. There are none without etcd.
+  /// The timings of each etcd member, or `nil` if one is unknown. There are none without etcd.
   var etcdElections: [ElectionTiming]? {
     guard stated.otherDatastore == nil else { return [] }
 
-    let defaults = defaultEtcdTiming
-    var elections: [ElectionTiming] = []
-    for invocation in invocations(of: .etcd) {
-      if invocation.hasUnresolvedEtcdTiming { return nil }
+    let members = invocations(of: .etcd)
+    guard !members.isEmpty else { return [ElectionTiming(defaultEtcdTiming)] }
+    guard !members.contains(where: hasUnknownEtcdTiming) else { return nil }
 
-      let timing = EtcdTiming(invocation)
-      let election = ElectionTiming(
-        heartbeatMilliseconds: timing.heartbeat.statedValue ?? defaults.heartbeat,
-        electionMilliseconds: timing.election.statedValue ?? defaults.election)
-      if let election { elections.append(election) }
-    }
+    // A member with timings that etcd rejects does not start, and another finding reports that.
+    let elections = members.compactMap(election)
     guard elections.isEmpty else { return elections }
 
-    let standard = ElectionTiming(
-      heartbeatMilliseconds: defaults.heartbeat, electionMilliseconds: defaults.election)
-    return [standard].compactMap(\.self)
+    var fallback = ElectionTiming(defaultEtcdTiming)
+    fallback.isAssumed = true
+    return [fallback]
   }
 
-  /// The longest election timeout of any member in milliseconds; `nil` if it is unresolved, or if
+  /// The longest election timeout of any member in milliseconds; `nil` if it is unknown, or if
   /// there is no etcd.
   package var longestElectionTimeout: Int64? { etcdElections?.map(\.timeoutMilliseconds).max() }
 
-  /// The longest time in seconds for which a standby cannot read the lease, because the failure that
-  /// took down its leader also took down etcd's. It is `nil` if etcd's timings are unresolved.
-  package var electionBeforeTakeover: Double? {
-    guard canLoseBothLeaders else { return 0 }
-    return etcdElections.map { $0.map(\.latestSeconds).max() ?? 0 }
+  /// The shortest election timeout of any member in milliseconds; `nil` unless the input shows all.
+  package var shortestElectionTimeout: Int64? {
+    guard let elections = etcdElections, !elections.contains(where: \.isAssumed) else { return nil }
+    return elections.map(\.timeoutMilliseconds).min()
   }
 
-  /// Whether an etcd command line may set the timings in a place that haplan could not read, such as an
-  /// unresolved `$ETCD_OPTS` or a config file that is not in the input.
-  var mayHideEtcdTimings: Bool {
-    invocations(of: .etcd).contains { invocation in
-      if invocation.flag("config-file") != nil { return !invocation.hasConfigurationFile }
-      guard invocation.flag(EtcdTiming.electionFlag) == nil else { return false }
+  /// Whether the input may set etcd's timings, but haplan could not read them.
+  package var hasUnknownEtcdTimings: Bool { etcdElections == nil }
 
-      return invocation.layers.map { flagSets[$0] }.contains { set in
-        let isCommand = [.commandLine, .argumentList].contains(set.style)
-        return isCommand && set.absence != .isDefault
-      }
+  /// Returns the timings of one member, as far as its command line proves them.
+  package func etcdTiming(of member: Invocation) -> EtcdTiming {
+    EtcdTiming(member, defaults: etcdDefaults(of: member))
+  }
+
+  /// The timings that apply unless a flag sets them.
+  package var defaultEtcdTiming: EtcdTiming.Defaults {
+    invocations(of: .etcd).first.map(etcdDefaults) ?? etcdDefaultsOfInstaller ?? .etcd
+  }
+
+  /// The timings that the installer gives etcd; `nil` if it is unknown, or sets none.
+  var etcdDefaultsOfInstaller: EtcdTiming.Defaults? {
+    switch managingTool {
+    case .k3s, .rke2: etcd.topology?.value == .external ? nil : .rancher
+    case .kubespray: .kubespray
+    default: nil
     }
   }
 
-  /// Whether one machine or failure domain can hold both etcd's leader and that of the controller
-  /// manager or the scheduler.
-  var canLoseBothLeaders: Bool {
-    guard placement(of: etcd) == .external else { return true }
+  private func etcdDefaults(of member: Invocation) -> EtcdTiming.Defaults {
+    // A unit or a pod shows every flag that its installer has set.
+    let showsEveryFlag = member.layers.contains { flagSets[$0].isInstalledConfig }
+    if showsEveryFlag, !hidesElectionTimeout(member) { return .etcd }
 
-    let hosts = (controllerManagers + schedulers).map(\.node).uniqued
-    let voterDomains = etcd.voters.map { places($0.domains, on: $0.node) }
-    return hosts.contains { host in
-      if let host, etcd.voters.contains(where: { $0.node == host }) { return true }
-
-      let hostDomains = places([], on: host)
-      guard !voterDomains.isEmpty else { return !hostDomains.isEmpty }
-      return voterDomains.contains { Self.mayShareDomain($0, hostDomains) }
-    }
+    return etcdDefaultsOfInstaller ?? .etcd
   }
 
-  /// Returns whether two machines may be in one failure domain. If only one of them has a domain of
-  /// some type, the other may be in it too.
-  private static func mayShareDomain(_ first: [FailureDomain], _ second: [FailureDomain]) -> Bool {
-    (first + second).map(\.level).contains { level in
-      let names = [first, second].map { $0.filter { $0.level == level }.flatMap(\.names) }
-      return names.contains([]) || !Set(names[0]).isDisjoint(with: names[1])
+  /// Returns a member's timings, or `nil` if etcd would reject them.
+  private func election(of member: Invocation) -> ElectionTiming? {
+    let defaults = etcdDefaults(of: member)
+    let timing = EtcdTiming(member, defaults: defaults)
+    var election = ElectionTiming(
+      heartbeatMilliseconds: timing.heartbeat.value ?? defaults.heartbeat,
+      electionMilliseconds: timing.election.value ?? defaults.election)
+
+    // Some inputs list only a part of the flags, and haplan knows no value for the others.
+    let lacksValue = timing.heartbeat.value == nil || timing.election.value == nil
+    election?.isAssumed = lacksValue && defaults == .etcd
+    return election
+  }
+
+  private func hasUnknownEtcdTiming(_ member: Invocation) -> Bool {
+    let hasUnresolvedValue = [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag].contains { name in
+      member.flag(name).map { $0.flag.text == nil } ?? false
+    }
+    if hasUnresolvedValue { return true }
+
+    return hidesElectionTimeout(member) && etcdDefaultsOfInstaller == nil
+  }
+
+  /// Returns whether a command line may set the election timeout in a place that haplan could not read,
+  /// such as an unresolved `$ETCD_OPTS` or a config file that is not in the input.
+  private func hidesElectionTimeout(_ member: Invocation) -> Bool {
+    if member.flag("config-file") != nil { return !member.hasConfigurationFile }
+    guard member.flag(EtcdTiming.electionFlag) == nil else { return false }
+
+    return member.layers.map { flagSets[$0] }.contains { set in
+      let isCommand = [.commandLine, .argumentList].contains(set.style)
+      return isCommand && set.absence != .isDefault
     }
   }
 }
 
-extension Invocation {
-  /// Whether etcd's heartbeat interval or election timeout is set to an unknown value, such as a variable.
-  fileprivate var hasUnresolvedEtcdTiming: Bool {
-    [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag].contains { name in
-      flag(name).map { $0.flag.text == nil } ?? false
-    }
+extension FlagSet {
+  /// Whether the flags come from a file that an installer writes on the machine, such as a unit or a pod.
+  var isInstalledConfig: Bool {
+    format.has(.describesPods) || [.systemdUnit, .environmentFile].contains(format)
   }
-}
-
-extension Fact {
-  fileprivate var statedValue: Value? { isStated ? value : nil }
 }

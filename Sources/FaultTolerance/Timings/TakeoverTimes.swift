@@ -24,16 +24,15 @@ struct TakeoverTimes: Hashable {
   var earliestSeconds: Double { recordedLeaseSeconds - retrySeconds }
 
   /// Returns the worst case for a component, given the timings of each replica, or `nil` if client-go
-  /// would reject one. etcd has no leader for the first `election` seconds.
+  /// would reject one.
   ///
   /// Any replica may be the leader that dies just after a renewal. A standby counts the lease from the
   /// time at which it first reads that renewal, so the quickest standby bounds the wait.
-  static func latestSeconds(of replicas: [LeaseTimings], afterElection election: Double) -> Double?
-  {
+  static func latestSeconds(of replicas: [LeaseTimings], after waits: TakeoverWaits) -> Double? {
     let times = replicas.compactMap(TakeoverTimes.init)
     guard times.count == replicas.count else { return nil }
 
-    let delays = times.map { $0.standbyDelay(afterElection: election) }
+    let delays = times.map { $0.standbyDelay(after: waits) }
     let latestByLeader = times.indices.map { leader in
       let standbyDelays = times.indices.filter { $0 != leader }.map { delays[$0] }
       // If only one replica is known, its standbys are assumed to have the same timings.
@@ -49,11 +48,15 @@ struct TakeoverTimes: Hashable {
   /// It polls every 1 to 2.2 retry periods (`JitterFactor`). A read blocks while etcd has no leader. It
   /// times out after half the renew deadline or a second (resourcelock `NewFromKubeconfig`), and is
   /// then repeated one poll later.
-  private func standbyDelay(afterElection election: Double) -> Double {
+  private func standbyDelay(after waits: TakeoverWaits) -> Double {
     let poll = (1 + LeaseTimings.jitterFactor) * retrySeconds
     let requestTimeout = max(1, renewSeconds / 2)
+    let election = waits.etcdElection
     let firstRead = election < requestTimeout ? max(poll, election) : election + poll
-    return firstRead + poll
+
+    // The last request to a dead member fails, and is also repeated one poll later.
+    let deadMember = waits.includesDeadMember ? Double(Stall.deadMemberSeconds) + poll : 0
+    return firstRead + poll + deadMember + waits.loadBalancer
   }
 
   /// Returns the mean over the crash time and the standbys' poll times.

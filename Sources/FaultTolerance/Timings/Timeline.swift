@@ -38,6 +38,8 @@ package struct TimelineEvent: Sendable {
   package let triggers: [Trigger]
   /// Whether the time is unknown for lack of a load balancer's config.
   package var needsBalancerConfig = false
+  /// Whether a healthy controller manager or scheduler may lose its lease before the event, and restart.
+  package var mayRestartLeaders = false
 
   static let sourcesHint = "list its config under `sources`"
 }
@@ -123,7 +125,8 @@ extension Assessment {
       kind: .memberDropped, time: Self.memberTimeout,
       setting: "about 10 s after a power loss under load; the etcd client's keepalive is fixed",
       isDefault: false,
-      triggers: triggers(shared.map { Element(.etcdMember, cluster.etcd.members[$0].name) }))
+      triggers: triggers(shared.map { Element(.etcdMember, cluster.etcd.members[$0].name) }),
+      mayRestartLeaders: failover.memberLossMayRestartLeaders)
   }
 
   private var vipEvents: [TimelineEvent] {
@@ -170,9 +173,13 @@ extension Assessment {
   private func takeoverEvent(_ component: Component) -> TimelineEvent {
     let time = takeover(of: component)
     var lease = setting(LeaderElection.Timing.lease.flag, of: component, default: "15s")
-    if time != takeover(of: component, afterElection: 0) {
-      lease.text = "any etcd election, plus " + lease.text
-    }
+    let waits = effectiveWaits(of: component)
+    let causes = [
+      waits.etcdElection > 0 ? "any etcd election" : nil,
+      waits.includesDeadMember ? "\(Stall.deadMemberSeconds) s for a dead etcd member" : nil,
+      waits.loadBalancer > 0 ? "reconnecting through the load balancer" : nil,
+    ].compactMap(\.self)
+    if !causes.isEmpty { lease.text = "\(Words.listed(causes)), plus \(lease.text)" }
 
     return event(
       component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover, time, lease,

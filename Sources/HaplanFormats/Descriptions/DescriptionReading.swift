@@ -38,10 +38,8 @@ package struct DescriptionReading {
     let isStacked = description.topologies.first?.value == .stacked
     unread = remainder.parts.filter { !$0.isEmpty && !(isStacked && $0.isBlankEndpointList) }
     known = UnreadPart.KnownFacts(cluster, part: part)
-    if !known.timingSpans.isEmpty {
-      let leaves = unread.prefix(Self.maxExamined).flatMap(\.leaves).prefix(Self.maxExamined)
-      part.addUnknownTimings(for: Array(leaves), given: known)
-    }
+    let leaves = unread.prefix(Self.maxExamined).flatMap(\.leaves).prefix(Self.maxExamined)
+    part.addUnknownTimings(for: Array(leaves), given: known)
     self.part = part
 
     rejected = description.spec.rejected.filter {

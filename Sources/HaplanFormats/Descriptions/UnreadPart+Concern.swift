@@ -98,6 +98,7 @@ extension UnreadPart {
   /// Returns example YAML that haplan reads, if the key is about something that decides the verdict.
   private func exampleForKey(given known: KnownFacts) -> String? {
     if keyWords.contains("heartbeat") { return "heartbeat_interval_ms: 100" }
+    if intendedEtcdTimingFlag == EtcdTiming.electionFlag { return "election_timeout_ms: 1000" }
     guard let terms else {
       // If no nodes were read, an unknown key may hold them: `masters: {east: [m1, m2]}`.
       let mayListMissingNodes =

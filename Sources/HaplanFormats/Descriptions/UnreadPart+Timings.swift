@@ -3,7 +3,7 @@ internal import ComponentFormats
 internal import FormatSupport
 internal import Syntax
 
-/// Keeps a default from replacing a leader-election timing that is stated, but was not understood.
+/// Keeps a default from replacing a timing that is stated, but was not understood.
 extension UnreadPart {
   /// Returns the timing that an entry such as `renew_within: 5s` seems to set, if the description
   /// sets other timings.
@@ -26,6 +26,20 @@ extension UnreadPart {
     guard terms.timing != nil else { return nil }
     let isAtTopLevel = context.section == nil
     return isAtTopLevel || timing != .retryPeriod ? timing : nil
+  }
+
+  /// The flag of etcd that an entry such as `etcd.election: 5000` seems to set.
+  var intendedEtcdTimingFlag: String? {
+    guard flag == nil, value.text.first?.isNumber == true, !isAboutAnotherTopic else { return nil }
+
+    // The key may name etcd anywhere, as `raft_election_ms_of_etcd` does.
+    let words = context.path.flatMap(KeyTerms.words).map(\.inLowercase) + keyWords
+    let terms = words.compactMap { KeyTerms($0) }.reduce(KeyTerms(), +)
+    let isAboutEtcd = terms.subject == .component(.etcd) || words.contains("raft")
+    guard isAboutEtcd, !terms.has(.count), !words.contains("events") else { return nil }
+
+    if words.contains("heartbeat") { return EtcdTiming.heartbeatFlag }
+    return words.contains("election") ? EtcdTiming.electionFlag : nil
   }
 
   /// The terms of the key with its typos corrected, up to its first unknown word.
@@ -54,12 +68,16 @@ extension ClusterFragment {
     let statedSets = flagSets
     flagSets = []
     for entry in unread {
-      guard let timing = entry.intendedTiming(given: known) else { continue }
-
-      let flag = Flag(
-        timing.flag, .unknown("`\(entry.name)` was not understood"), in: (entry.key, entry.value))
-      for component in entry.electingComponents {
+      func addUnknown(_ name: String, of component: Component) {
+        let flag = Flag(
+          name, .unknown("`\(entry.name)` was not understood"), in: (entry.key, entry.value))
         add([flag], of: component, .mapping(stringsOnly: false), at: entry.key.span)
+      }
+
+      if let name = entry.intendedEtcdTimingFlag {
+        addUnknown(name, of: .etcd)
+      } else if let timing = entry.intendedTiming(given: known) {
+        for component in entry.electingComponents { addUnknown(timing.flag, of: component) }
       }
     }
     flagSets += statedSets

@@ -365,9 +365,12 @@ package struct Comparison {
   static func direction(
     _ old: ClusterFigures.Figure?, _ new: ClusterFigures.Figure
   ) -> DiffReport.Direction {
-    guard let before = old?.value.number, let after = new.value.number, before != after else {
+    guard let old, let oldNumber = old.value.number, let newNumber = new.value.number else {
       return .changed
     }
+    let (before, after) = (old.rank ?? oldNumber, new.rank ?? newNumber)
+    guard before != after else { return .changed }
+
     switch new.meaning {
     case .neither: return .changed
     case .upperBound: return after > before ? .changed : .worse

@@ -8,6 +8,8 @@ package import Syntax
 package struct SpecBuilder {
   /// Whether to use the short forms of keys, and one line for each machine.
   package var isCompact = false
+  /// Whether to write `connectsTo` even if it has its default, because another file leaves it in doubt.
+  package var statesLocalPath = false
   /// The files to list under `sources`.
   package var sources: [(path: String, node: String?)] = []
   /// The meaning of each placeholder, for the `replace:` comment on its lines.
@@ -100,7 +102,7 @@ package struct SpecBuilder {
     guard cluster.path(of: electors) == .local else { return cluster.path(of: electors) }
 
     let lacksServer = electors.contains { $0.path == .local && cluster.server(of: $0) == nil }
-    return lacksServer ? .local : nil
+    return lacksServer || statesLocalPath ? .local : nil
   }
 
   /// The profile that the input's format implies, and that a spec has to state.

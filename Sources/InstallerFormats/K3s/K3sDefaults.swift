@@ -13,10 +13,9 @@ package enum K3sDefaults {
         .apiServer, span,
         [("etcd-servers", "https://127.0.0.1:2379"), anonymousAuthDisabled] + files),
       set(.controllerManager, span, []), set(.scheduler, span, []),
-      // k3s relaxes etcd's default timings to allow for slow disks.
       FlagSet.derivedMember(
         format: .k3s, tool: "k3s/RKE2", at: span,
-        known: [("heartbeat-interval", "500"), ("election-timeout", "5000")]
+        known: EtcdTiming.Defaults.rancher.flags
           + (startsNewCluster ? [("initial-cluster-state", "new")] : [])),
     ]
   }

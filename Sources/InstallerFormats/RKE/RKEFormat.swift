@@ -104,7 +104,7 @@ struct RKEReader {
     part.endpointPolicy = Located(.all, place ?? part.anchor)
     // cluster/defaults.go.
     part.addDerived(
-      .etcd, [("heartbeat-interval", "500"), ("election-timeout", "5000")], at: part.etcdAnchor,
+      .etcd, EtcdTiming.Defaults.rancher.flags, at: part.etcdAnchor,
       absence: .isUnknown("RKE sets additional flags"))
   }
 

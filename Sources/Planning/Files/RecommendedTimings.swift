@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Syntax
 
 /// The timings in generated files, which match the recommendations of haplan's rules.
 enum RecommendedTimings {
@@ -15,7 +16,7 @@ enum RecommendedTimings {
   ]
   /// etcd's defaults (server/embed/config.go). The election timeout is a tenth of the renew
   /// deadline.
-  static let etcd = [("heartbeat-interval", "100"), ("election-timeout", "1000")]
+  static let etcd = EtcdTiming.Defaults.etcd.flags
 
   /// A load balancer probes each API server every second with a two-second timeout, and marks it
   /// down after three failures. That takes at most nine seconds, less than the renew deadline.
@@ -30,6 +31,17 @@ enum RecommendedTimings {
   /// How long a terminating API server keeps serving after `/readyz` starts to fail. It exceeds the
   /// time that load balancers need to notice.
   static let shutdownDelaySeconds = 10
+
+  /// Returns the health check of the generated HAProxy config.
+  static func haproxyCheck(at span: Span) -> HealthCheck {
+    var check = HealthCheck(
+      kind: .defaulted(.https), interval: .defaulted(Int64(checkSeconds) * 1000),
+      fall: .defaulted(checkFailures), rise: .defaulted(checkSuccesses), span: span)
+    check.path = .defaulted("/readyz")
+    check.timeout = .defaulted(Int64(checkTimeoutSeconds) * 1000)
+    check.closesConnections = true
+    return check
+  }
 }
 
 extension PlanRequest {

@@ -10,6 +10,8 @@ struct PlanDetails {
   private let isVerbose: Bool
   /// `nil` if the request does not minimize cost, by which alternatives are compared.
   private let searches: PlanComparison?
+  /// The design that meets the limit on the takeover time, if this plan's list of etcd members rules it out.
+  private let quickerDesign: PlanCandidate?
   private var request: PlanRequest { plan.request }
 
   init(_ plan: Plan, best: PlanCandidate, isVerbose: Bool, progress: ((PlanProgress) -> Void)?) {
@@ -22,6 +24,7 @@ struct PlanDetails {
     searches =
       plan.isFeasible && minimizesCost
       ? PlanComparison(plan, isThorough: isVerbose, progress: progress) : nil
+    quickerDesign = plan.planWithLocalEtcdMembers(for: plan.request, progress: progress)?.best
   }
 
   var lines: [Summary.Line] {
@@ -66,6 +69,15 @@ struct PlanDetails {
   }
 
   private var alternatives: [String] {
+    if let quickerDesign, let limit = request.takeoverLimit {
+      return [phrase(for: quickerDesign, meeting: limit)]
+    }
+    if let cluster = plan.cluster,
+      let step = plan.shortestTakeover?.wayOut(for: Assessment(cluster))
+    {
+      return ["for a shorter limit, \(step)"]
+    }
+
     guard let searches else {
       let isRedesign = request.servers == nil && !request.minimizesChanges && !plan.isAsWritten
       let hasChanges =
@@ -77,8 +89,35 @@ struct PlanDetails {
     return searches.alternatives.compactMap { kind, candidate, shortfall in
       guard let candidate else { return isVerbose ? "\(kind) etcd \(shortfall)" : nil }
       if candidate.placement.zones == best.placement.zones { return nil }
+      if let shortest = shortestTakeover(of: candidate) {
+        return "\(kind) etcd cannot fail over that quickly; its shortest limit is \(shortest.text)"
+      }
       return "\(kind) etcd \(difference(from: best, to: candidate)) for the same requirements"
     }
+  }
+
+  /// Returns the shortest limit on the takeover time of another design, if it misses the requested one.
+  private func shortestTakeover(of candidate: PlanCandidate) -> ShortestTakeover? {
+    guard request.takeoverLimit != nil else { return nil }
+    return PlanEvaluation(candidate.placement, request).shortestTakeover
+  }
+
+  /// Returns a clause such as `stacked etcd meets 10s, with 2 fewer machines`.
+  private func phrase(for quicker: PlanCandidate, meeting limit: Int64) -> String {
+    let options = [
+      best.placement.isFullyStacked ? nil : "stacked etcd",
+      request.endpoints == .local ? nil : "`--etcd-endpoints local`",
+    ]
+    let design = options.compactMap(\.self).joined(separator: " with ")
+
+    func machineCount(_ candidate: PlanCandidate) -> Int {
+      candidate.placement.nodes + candidate.placement.balancers
+    }
+    let extra = machineCount(quicker) - machineCount(best)
+    let machines =
+      extra == 0
+      ? "as many machines" : Words.counted(abs(extra), extra > 0 ? "more machine" : "fewer machine")
+    return "\(design) meets \(GoDuration.format(limit)), with \(machines)"
   }
 
   /// Returns a predicate such as `needs 2 more machines`.

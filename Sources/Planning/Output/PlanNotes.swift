@@ -58,7 +58,16 @@ extension Plan {
       PlanNote(.other, endpointNote), PlanNote(.other, omissionNote),
       PlanNote(.other, freshInstallNote),
     ]
-    return serverListNotes + notes.compactMap(\.self)
+    return serverListNotes + failoverNotes(placement) + notes.compactMap(\.self)
+  }
+
+  /// Returns the assumptions on which the limit on the takeover time rests.
+  private func failoverNotes(_ placement: Placement) -> [PlanNote] {
+    guard isFeasible, let cluster else { return [] }
+
+    var assumptions = Assessment(cluster).failoverAssumptions
+    if request.assumesCurrentKubespray(for: placement) { assumptions.append(.currentKubespray) }
+    return assumptions.compactMap { PlanNote(.assumed, $0.text) }
   }
 
   /// The remarks on the requirements that haplan assumed, or could not check.

@@ -19,7 +19,10 @@ extension PlanTimings {
   var step: String? { leases.map { Remedy.retime($0.components, $0.timings).text } }
 
   /// The prices of the changes, each as a clause.
-  var tradeOffs: [String] { [leases?.tradeOff, etcdTradeOff].compactMap(\.self) }
+  var tradeOffs: [String] {
+    let restart = leases?.shortensRenewDeadline == true ? tool?.effectOfLostLease : nil
+    return [leases?.tradeOff, restart, etcdTradeOff].compactMap(\.self)
+  }
 
   private var etcdTradeOff: String? {
     replacedElectionTimeout.map { timeout in
@@ -34,11 +37,15 @@ extension PlanTimings.Leases {
     Words.listed(components.map { $0 == .scheduler ? "the scheduler" : "the controller manager" })
   }
 
+  fileprivate var shortensRenewDeadline: Bool {
+    replaced.map { timings.renewDeadline < $0.renewDeadline } ?? false
+  }
+
   fileprivate var tradeOff: String? {
     guard let replaced else { return nil }
     let isPlural = components.count > 1
 
-    if timings.renewDeadline < replaced.renewDeadline {
+    if shortensRenewDeadline {
       let effect = isPlural ? "restart if they cannot" : "restarts if it cannot"
       return
         "\(componentNames) \(effect) reach the API for \(change(of: .renewDeadline, from: replaced))"

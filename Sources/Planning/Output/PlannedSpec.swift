@@ -1,5 +1,6 @@
 internal import ClusterAssembly
 internal import ClusterModel
+internal import FaultTolerance
 internal import HaplanKit
 internal import Syntax
 
@@ -46,6 +47,7 @@ package struct PlannedSpec {
       providedBalancer?.kind == .cloud
       ? "# Assumed: the load balancer that you provide for the endpoint is redundant.\n" : ""
     guard let (generated, files) = emitted else { return assumption + builder.yaml }
+    builder.statesLocalPath = request.assumesCurrentKubespray(for: placement)
     // kubespray's variables are read with the inventory.
     builder.sources = files.filter { !$0.path.hasPrefix("group_vars/") }.map {
       ($0.path, $0.machine)
@@ -90,18 +92,22 @@ package struct PlannedSpec {
       dataLoss: stated?.dataLoss)
     part.stated.assumptions = request.assumptions
     if let existing = request.existing { keepSettings(of: existing, in: &part) }
+    if let path = request.kubesprayPath(for: placement) {
+      for component in Component.electing { part.connections[component] = located(path) }
+    }
     if emitted == nil, let distribution {
       part.stated.management = Management(distribution, evidence: .declaration)
     }
     return part
   }
 
-  /// k3s or RKE2, if the takeover time depends on its default timings for etcd.
+  /// The installer, if the takeover time depends on its default timings for etcd or on its own proxy.
   private var distribution: ManagingTool? {
     guard request.takeoverLimit != nil else { return nil }
     return switch request.installer {
     case .k3s: .k3s
     case .rke2: .rke2
+    case .talos: .talos
     default: nil
     }
   }

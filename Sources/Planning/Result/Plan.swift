@@ -23,6 +23,8 @@ package struct Plan: Sendable {
 
   /// A goal that `best` misses because of something that the existing cluster keeps, or of its timings.
   let shortfall: PlanEvaluation.Shortfall?
+  /// The shortest limit on the takeover time, if that is the goal that `best` misses.
+  private(set) var shortestTakeover: ShortestTakeover?
   /// The warnings and errors that `check` reports for the planned cluster, apart from `shortfall`.
   package private(set) var remainingFindings: [String] = []
   /// Whether one of `remainingFindings` is a requirement that is not met.
@@ -47,6 +49,28 @@ package struct Plan: Sendable {
     _ request: PlanRequest, steps: Int = defaultStepLimit,
     progress: ((PlanProgress) -> Void)? = nil
   ) {
+    self.init(searchingFor: request, steps: steps, progress: progress)
+
+    // The search only counts machines. If it may choose the topology, stacked etcd can still meet the limit.
+    guard request.layout == .any, request.endpoints == .local,
+      let stacked = planWithLocalEtcdMembers(for: request, progress: progress)
+    else { return }
+    self = stacked
+  }
+
+  /// Returns the plan with stacked etcd and local members, if only that meets the limit on the takeover time.
+  func planWithLocalEtcdMembers(for request: PlanRequest, progress: ((PlanProgress) -> Void)?)
+    -> Plan?
+  {
+    guard shortestTakeover?.obstacles.contains(.deadMember) == true,
+      let local = request.withLocalEtcdMembers
+    else { return nil }
+
+    let plan = Plan(searchingFor: local, steps: steps, progress: progress)
+    return plan.isFeasible ? plan : nil
+  }
+
+  private init(searchingFor request: PlanRequest, steps: Int, progress: ((PlanProgress) -> Void)?) {
     let budget = SearchBudget(steps, progress: progress)
     let rated = request.withBalancerFailureRate ?? request
     let search = ServerSearch(Self.reachable(rated, budget), budget: budget)
@@ -71,6 +95,7 @@ package struct Plan: Sendable {
       ? Infeasibility(request, isProven: search.isComplete, steps, progress: progress).reason
       : shortfall?.reason
     costLowerBound = search.isComplete || search.best == nil ? nil : CostBound.least(request, steps)
+    if evaluation?.shortfall == nil { shortestTakeover = evaluation?.shortestTakeover }
     if let evaluation { recordFindings(of: evaluation) }
   }
 

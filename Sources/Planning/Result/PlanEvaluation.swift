@@ -25,7 +25,7 @@ struct PlanEvaluation {
   init(_ placement: Placement, _ request: PlanRequest) {
     let file = SourceFile(
       id: FileID(0), path: "cluster.yaml", text: PlannedSpec(placement, request).text)
-    let parts = Formats.read(FormatInput(file)).parts
+    let parts = Formats.read(FormatInput(file)).parts.map(request.addingGeneratedHealthCheck)
     self.request = request
     self.file = file
     self.placement = placement

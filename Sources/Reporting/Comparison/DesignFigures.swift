@@ -170,7 +170,7 @@ struct DesignFigures {
         let election = assessment.timing(.etcdElection).spoken
         add("failover/etcd-election", .failover, "etcd election", .time(election))
         time = Self.clientErrorsAfterMemberLoss(assessment)
-        failoverNotes = Self.notesOnMemberLoss(assessment.cluster, reconnection: table.reconnection)
+        failoverNotes = Self.notesOnMemberLoss(assessment, reconnection: table.reconnection)
       }
       add(
         "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
@@ -196,15 +196,21 @@ struct DesignFigures {
     return errors.spoken
   }
 
-  private static func notesOnMemberLoss(_ cluster: Cluster, reconnection: String?) -> [String] {
+  private static func notesOnMemberLoss(_ assessment: Assessment, reconnection: String?) -> [String]
+  {
+    let cluster = assessment.cluster
     var notes = ["the time for an etcd member is how long clients can see errors after its loss"]
     if cluster.etcd.voters.compactMap(\.node).contains(where: cluster.isControlPlaneNode) {
       notes.append(
         "with stacked etcd, that includes the time to leave the API server on the same node")
     }
     if let reconnection {
+      let restarts =
+        assessment.failover.memberLossMayRestartLeaders
+        ? ", and the controller manager and the scheduler may restart in that time" : ""
       notes.append(
-        "an API server that lists several members can take \(reconnection) to leave a dead one")
+        "an API server that lists several members can take \(reconnection) to leave a dead one"
+          + restarts)
     }
     return notes
   }

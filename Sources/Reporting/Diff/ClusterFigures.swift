@@ -19,6 +19,8 @@ package struct ClusterFigures {
     package var failureClass: FailureClass?
     package let value: DiffReport.Value
     package let meaning: Meaning
+    /// The number that decides whether the figure gets better or worse, if that is not its value.
+    package var rank: Double?
   }
 
   /// The evidence for the way from clients to the API, from the weakest to the strongest.
@@ -221,37 +223,44 @@ package struct ClusterFigures {
   }
 
   private static func times(_ assessment: Assessment) -> [Figure] {
-    let names: [(Timing, String)] = [
-      (.controllerManagerTakeover, "worst-case controller manager failover"),
-      (.schedulerTakeover, "worst-case scheduler failover"),
-      (.etcdElection, "worst-case etcd election"),
-    ]
     // These differ between healthy designs, and no requirement limits them.
     let neutral: [(Timing, String, TimelineEvent.Kind)] = [
       (.vipFailover, "worst-case VIP failover", .vipMoves),
       (.balancerEjection, "worst-case time to drop a backend", .backendDropped),
       (.nodeToEviction, "worst-case time to pod eviction", .podsEvicted),
     ]
-    // If etcd rejects its timings, the takeover time falls back on defaults. Treat it as unknown, so
-    // that correcting those timings does not count as a regression.
-    let hasRejectedEtcdTimings =
-      assessment.cluster.refused.contains { $0.component == .etcd }
-      && assessment.timing(.etcdElection) == .unknown
-    func figure(_ timing: Timing, _ title: String, _ meaning: Figure.Meaning, remark: String = "")
-      -> Figure
-    {
-      let isTakeover = [.controllerManagerTakeover, .schedulerTakeover].contains(timing)
-      let latest =
-        isTakeover && hasRejectedEtcdTimings ? nil : assessment.timing(timing).latestSeconds
+    func figure(
+      _ timing: Timing, _ title: String, _ meaning: Figure.Meaning, isKnown: Bool = true,
+      remark: String = ""
+    ) -> Figure {
+      let latest = isKnown ? assessment.timing(timing).latestSeconds : nil
       return Figure(
         metric: .latestSeconds(timing), subject: title,
         value: .init(
           latest.map { "\(Self.formatNumber($0)) s\(remark)" } ?? "unknown", number: latest),
         meaning: meaning)
     }
+
+    // If etcd rejects its timings, the takeover time falls back on defaults. Treat it as unknown, so
+    // that correcting those timings does not count as a regression.
+    let hasRejectedEtcdTimings =
+      assessment.cluster.refused.contains { $0.component == .etcd }
+      && assessment.timing(.etcdElection) == .unknown
+    func takeover(of component: Component, _ timing: Timing, _ title: String) -> Figure {
+      var figure = figure(timing, title, .lessIsBetter, isKnown: !hasRejectedEtcdTimings)
+      figure.rank = assessment.takeoverWithOneListedMember(of: component).latestSeconds
+      return figure
+    }
+
     // A default can change with the next version, so pinning it is a change too.
     let events = assessment.timelineEvents
-    return names.map { figure($0, $1, .lessIsBetter) }
+    return [
+      takeover(
+        of: .controllerManager, .controllerManagerTakeover, "worst-case controller manager failover"
+      ),
+      takeover(of: .scheduler, .schedulerTakeover, "worst-case scheduler failover"),
+      figure(.etcdElection, "worst-case etcd election", .lessIsBetter),
+    ]
       + neutral.map { timing, title, kind in
         let isDefault = events.contains { $0.kind == kind && $0.isDefault }
         return figure(timing, title, .neither, remark: isDefault ? " (default)" : "")

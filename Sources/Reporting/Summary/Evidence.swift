@@ -57,7 +57,7 @@ struct Evidence {
   /// already reports it.
   private mutating func addCountsAndTimings() {
     assumed += cluster.conditions.compactMap(\.assumption)
-    if let leaseTimings = assessment.assumedLeaseTimings { assumed.append(leaseTimings) }
+    assumed += assessment.failoverAssumptions
 
     guard !cluster.isControlPlaneComplete else { return }
     if assessment.isEtcdOnly {

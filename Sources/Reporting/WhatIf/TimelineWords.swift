@@ -31,6 +31,8 @@ extension TimelineEvent {
     case .vipMoves: "the VIP moves, if its holder was lost"
     case .backendDropped: "the load balancer drops the backend"
     case .backendKept: "the load balancer keeps trying the backend"
+    case .memberDropped where mayRestartLeaders:
+      "the API servers give up on the etcd member; the controller manager and the scheduler may restart"
     case .memberDropped: "the API servers give up on the etcd member"
     case .connectionsTimeOut: "clients give up connections that the load balancer left open"
     case .controllerManagerTakeover: "a standby controller manager takes over, if needed"

@@ -90,6 +90,7 @@ package final class ClusterView {
   /// entry represents all API servers.
   private(set) lazy var serversWithStatedLists: [APIServer] =
     (cluster.commonAPIServer.map { [$0] } ?? cluster.apiServers).filter(\.servers.isStated)
+  private(set) lazy var failover = assessment.failover
   private(set) lazy var etcdProcesses: [EtcdProcess] =
     cluster.invocations(of: .etcd).map { EtcdProcess($0, in: self) }
   /// The source ranges that the readers marked for rules, in source order.

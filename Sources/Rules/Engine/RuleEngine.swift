@@ -59,7 +59,7 @@ package enum RuleEngine {
   private static func evaluate(
     _ rule: any Rule.Type, in view: ClusterView, loudness: Loudness, into entries: inout [Entry]
   ) {
-    let violations = view.run(rule)
+    let violations = view.run(rule).map(view.withholdingSlowerFixes)
     if violations.isEmpty { return }
 
     // A violation in rendered text is reported at its place in the template.

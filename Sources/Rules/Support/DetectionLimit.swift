@@ -32,7 +32,7 @@ struct DetectionLimit {
 
   /// The node monitor grace period in milliseconds, or `nil` if it is unknown or irrelevant.
   private let grace: Int64?
-  /// The shortest renew deadline among the components that connect through the load balancer.
+  /// The shortest renew deadline in nanoseconds among the components that connect through the load balancer.
   private let renewDeadline: Int64?
 
   init(_ view: ClusterView) {
@@ -49,10 +49,8 @@ struct DetectionLimit {
     let isWaitedFor = cluster.stated.kubeletPath?.value != .everyServer
     let graceNanoseconds = managers.isEmpty ? standard : known
     grace = isWaitedFor ? graceNanoseconds.map { $0 / 1_000_000 } : nil
-    let electors = cluster.controllerManagers + cluster.schedulers
-    renewDeadline = electors.filter { $0.path == .endpoint }.compactMap { elector in
-      view.election(of: elector.invocation).renewDeadline.value.map { $0 / 1_000_000 }
-    }.min()
+    let electors = view.failover.componentsUsingEndpoint.flatMap(cluster.invocations(of:))
+    renewDeadline = electors.compactMap { view.election(of: $0).renewDeadline.value }.min()
   }
 
   /// Returns the limit that the check exceeds, or `nil` if it is fast enough or its timing is unknown.
@@ -65,8 +63,9 @@ struct DetectionLimit {
     if let grace, detection > grace {
       return Excess(detection: detection, limit: grace, isGracePeriod: true)
     }
-    if let renewDeadline, detection > renewDeadline {
-      return Excess(detection: detection, limit: renewDeadline, isGracePeriod: false)
+    let stall = Stall.healthCheck(detectionMilliseconds: detection)
+    if let renewDeadline, stall.outlasts(renewDeadline: renewDeadline) {
+      return Excess(detection: detection, limit: renewDeadline / 1_000_000, isGracePeriod: false)
     }
     return nil
   }

@@ -26,14 +26,6 @@ final class ElectingComponent {
     }
   }
 
-  /// Returns the timings that meet the required takeover time if a fix proposes these.
-  func leaseChoice(proposing timings: LeaseTimings) -> LeaseChoice {
-    guard invocation.component.electsLeader,
-      let limit = view.cluster.stated.requirements?.controllerTakeover
-    else { return .keep }
-    return view.assessment.leaseChoice(within: limit.value, proposing: timings)
-  }
-
   /// The subject that the leader election rules share, so that one can supersede another.
   var subject: String { Self.subject(of: invocation) }
 
@@ -63,100 +55,47 @@ final class ElectingComponent {
     return violation
   }
 
-  /// Adds a fix that sets a duration, if there is a flag set to write it to. If the result would miss
-  /// the required takeover time, the fix sets all durations to values that meet it.
-  func setFix(
-    _ violation: inout Violation, _ timing: LeaderElection.Timing, to nanoseconds: Int64?,
-    safety: Fix.Safety
-  ) {
-    guard let nanoseconds else { return }
-    setFix(&violation, to: [timing: nanoseconds], safety: safety)
-  }
-
-  /// Adds a fix that sets several durations, if `fix(to:safety:)` returns one.
-  func setFix(
-    _ violation: inout Violation, to wanted: [LeaderElection.Timing: Int64], safety: Fix.Safety
-  ) {
-    guard let fix = fix(to: wanted, safety: safety) else { return }
+  /// Adds the first fix for a fault, if there is one.
+  func setFix(_ violation: inout Violation, for fault: LeaseFault, safety: Fix.Safety) {
+    guard let fix = fixes(for: fault, safety: safety).first else { return }
     violation.setFix(fix.title, safety: safety, fix.changes)
   }
 
-  /// Returns a fix that sets the wanted durations, adjusted by `preferredValues(for:)`. Returns `nil`
-  /// if it changes nothing or has no flag set to write to.
-  func fix(to wanted: [LeaderElection.Timing: Int64], safety: Fix.Safety) -> Fix? {
-    if wanted.isEmpty { return nil }
-    let values = preferredValues(for: wanted)
+  /// Returns a fix for each of the timings that `FailoverModel` chooses for a fault, best first.
+  func fixes(for fault: LeaseFault, safety: Fix.Safety) -> [Fix] {
+    // An unknown duration counts as its default, and is never overwritten.
+    let current = LeaseTimings.standard.with(
+      lease: election.lease.value, renewDeadline: election.renewDeadline.value,
+      retryPeriod: election.retryPeriod.value)
+    let component = invocation.component
 
-    var allChanges: [Change] = []
-    var phrases: [String] = []
-    var onlyRaisesLease = true
-    for timing in LeaderElection.Timing.allCases {
-      let current = election.duration(timing).value
-      guard let value = values[timing], value != current else { continue }
-
-      let timingChanges = changes(timing, to: value)
-      if timingChanges.isEmpty { return nil }
-      allChanges += timingChanges
-      phrases.append("\(settingName(of: timing)) to \(text(of: value, for: timing))")
-
-      let raisesLease = timing == .lease && value > (current ?? 0)
-      if !raisesLease { onlyRaisesLease = false }
-    }
-    guard !allChanges.isEmpty else { return nil }
-
-    let verb = onlyRaisesLease ? "raise" : "set"
-    return Fix("\(verb) \(Words.listed(phrases))", safety: safety, allChanges)
+    return view.failover
+      .leaseChoices(correcting: fault, in: current, of: component.electsLeader ? component : nil)
+      .compactMap { fix(from: current, to: $0, safety: safety) }
   }
 
-  /// A renew deadline and a retry period that fit the user's lease, such as 6s and 1s for 10s.
-  ///
-  /// It is `nil` unless every replica has that lease and the other two durations are defaults. It is
-  /// also `nil` if the lease is so short that a slow request or an etcd election would lose it.
-  var valuesKeepingLease: [LeaderElection.Timing: Int64]? {
-    guard let lease = election.lease.value, !election.renewDeadline.isStated,
-      !election.retryPeriod.isStated, replicas.allSatisfy({ $0.election.lease.value == lease })
-    else { return nil }
-
-    let renewDeadline = LeaseRepair.renewDeadline(lease: lease)
-    let recommendedTimeouts = view.etcdProcesses.compactMap {
-      $0.timing.heartbeat.value?.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio)
-    }
-    let timeouts =
-      recommendedTimeouts + view.etcdProcesses.compactMap(\.timing.election.value)
-      + [view.cluster.longestElectionTimeout ?? 0]
-    // Followers wait up to twice the timeout (in milliseconds) to start an election.
-    let outlastsElections = timeouts.allSatisfy { $0.saturatingMultiply(2_000_000) < renewDeadline }
-    guard renewDeadline >= 5 * LeaseTimings.second, outlastsElections else { return nil }
-    return [.renewDeadline: renewDeadline, .retryPeriod: LeaseTimings.second]
-  }
-
-  /// Returns the first of these that meets the required takeover time: the wanted values with a round
-  /// lease, those values as they are, the defaults, or the longest timings that do.
-  private func preferredValues(for wanted: [LeaderElection.Timing: Int64])
-    -> [LeaderElection.Timing: Int64]
+  /// Returns a fix that sets the durations that differ, or `nil` if there are none, or if one has no
+  /// flag set to write to.
+  private func fix(from current: LeaseTimings, to chosen: LeaseTimings, safety: Fix.Safety) -> Fix?
   {
-    var rounded = wanted
-    if let lease = wanted[.lease], lease != election.lease.value {
-      rounded[.lease] = LeaseRepair.rounded(lease: lease) ?? lease
-    }
-    guard let current = election.timings else { return rounded }
+    let changed = LeaderElection.Timing.allCases.filter { chosen[$0] != current[$0] }
+    let edits = changed.map { changes($0, to: chosen[$0]) }
+    let areKnown = changed.allSatisfy { election.duration($0).value != nil }
+    guard !changed.isEmpty, areKnown, !edits.contains([]) else { return nil }
 
-    func choice(_ values: [LeaderElection.Timing: Int64]) -> LeaseChoice {
-      leaseChoice(
-        proposing: LeaseTimings(
-          lease: values[.lease] ?? current.lease,
-          renewDeadline: values[.renewDeadline] ?? current.renewDeadline,
-          retryPeriod: values[.retryPeriod] ?? current.retryPeriod))
-    }
+    let phrases = changed.map { "\(settingName(of: $0)) to \(text(of: chosen[$0], for: $0))" }
+    let onlyRaisesLease = changed == [.lease] && chosen.lease > current.lease
+    let verb = onlyRaisesLease ? "raise" : "set"
+    return Fix("\(verb) \(Words.listed(phrases))", safety: safety, edits.flatMap(\.self))
+  }
 
-    // The defaults need no new retry period, for which an installer may have no variable.
-    let defaults = LeaseTimings.standard.byTiming
-    if let fitting = [rounded, wanted, defaults].first(where: { choice($0) == .keep }) {
-      return fitting
-    }
+  /// The durations that the user wrote.
+  var statedDurations: LeaseFault.StatedDurations {
+    guard election.lease.isStated else { return .noLease }
 
-    guard case .set(let timings, _) = choice(wanted) else { return wanted }
-    return timings.byTiming
+    let statesOthers = election.renewDeadline.isStated || election.retryPeriod.isStated
+    let isShared = replicas.allSatisfy { $0.election.lease.value == election.lease.value }
+    return isShared && !statesOthers ? .onlySharedLease : .leaseAndOthers
   }
 
   /// Returns a duration in the unit that the file uses for this timing, or else for another one.
@@ -222,7 +161,7 @@ final class ElectingComponent {
   }
 
   /// Returns a change that sets a duration in place, or adds it next to another duration.
-  func change(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> Change? {
+  private func change(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> Change? {
     invocation.setting(
       flag(timing), to: text(of: nanoseconds, for: timing),
       beside: LeaderElection.Timing.allCases.map(flag))

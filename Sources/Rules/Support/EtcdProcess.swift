@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 /// The process of one etcd member, or of all members if only shared flags are known.
@@ -10,7 +11,7 @@ final class EtcdProcess {
 
   init(_ invocation: Invocation, in view: ClusterView) {
     self.invocation = invocation
-    timing = EtcdTiming(invocation)
+    timing = view.cluster.etcdTiming(of: invocation)
     let set = [EtcdTiming.electionFlag, EtcdTiming.heartbeatFlag].firstResult {
       invocation.flag($0)?.flagSet
     }
@@ -21,12 +22,7 @@ final class EtcdProcess {
 
   /// Returns a fix that copies the timings of the other members, if they all agree.
   func fixMatchingReplicas(in view: ClusterView) -> Fix? {
-    view.fixMatchingReplicas(
-      invocation,
-      [
-        (EtcdTiming.heartbeatFlag, String(EtcdTiming.defaultHeartbeat)),
-        (EtcdTiming.electionFlag, String(EtcdTiming.defaultElectionTimeout)),
-      ])
+    view.fixMatchingReplicas(invocation, view.cluster.defaultEtcdTiming.flags)
   }
 
   /// Returns a change that sets a timing flag in place, or adds it next to the other timing flag.

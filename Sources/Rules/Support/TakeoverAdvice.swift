@@ -11,12 +11,13 @@ struct TakeoverAdvice {
   let view: ClusterView
 
   static let unresolvedEtcdHelp =
-    "add the file that defines the values of etcd's --election-timeout and --heartbeat-interval"
+    "state the values of etcd's --election-timeout and --heartbeat-interval, or add the file that sets them"
 
   func add(to violation: inout Violation) {
-    addCauses(to: &violation)
+    let choice = view.failover.leaseChoice(within: limit.value)
+    addCauses(to: &violation, given: choice)
 
-    switch view.assessment.leaseChoice(within: limit.value) {
+    switch choice {
     case .keep, .unknown: violation.help = Self.unresolvedEtcdHelp
     case .impossible(let shortest):
       violation.notes.append(shortest.reason)
@@ -24,7 +25,7 @@ struct TakeoverAdvice {
     case .set(let timings, _):
       let title = Remedy.retime(slow, timings).text
       violation.help = title
-      violation.notes += unseenComponentNotes
+      violation.notes += unseenComponentNotes + restartNotes(for: timings)
       if let changes = changes(setting: timings) {
         violation.setFix(title, safety: .unsafe, changes)
       }
@@ -37,49 +38,56 @@ struct TakeoverAdvice {
 
   /// A note for a component that the input does not show, if its default timings would miss the limit.
   private var unseenComponentNotes: [String] {
-    guard view.assessment.leaseChoice(within: limit.value, proposing: .standard) != .keep else {
-      return []
-    }
-
-    return Component.electing.filter { view.cluster.invocations(of: $0).isEmpty }.map {
+    let unseen = Component.electing.filter { view.cluster.invocations(of: $0).isEmpty }
+    return unseen.filter { !view.failover.meets(limit.value, with: .standard, for: $0) }.map {
       "the input does not show the timings of \($0.program); unless it sets its own, it needs these too"
     }
   }
 
-  private func addCauses(to violation: inout Violation) {
+  /// Returns a note on the price of a shorter renew deadline, if a lost lease restarts more than its component.
+  private func restartNotes(for timings: LeaseTimings) -> [String] {
+    let isShorter = electors.contains {
+      ($0.election.renewDeadline.value ?? 0) > timings.renewDeadline
+    }
+    guard isShorter, let effect = view.cluster.managingTool?.effectOfLostLease else { return [] }
+    return [effect]
+  }
+
+  private func addCauses(to violation: inout Violation, given choice: LeaseChoice) {
     let leases = electors.compactMap { $0.place([.lease, .retryPeriod]) }.uniqued
     violation.related += leases.map { .init("this sets the takeover time", at: $0) }
     violation.causes = leases
 
-    let assessment = view.assessment
-    let isDelayedByEtcd = slow.contains {
-      assessment.takeover(of: $0) != assessment.takeover(of: $0, afterElection: 0)
+    let waits = slow.map(view.assessment.effectiveWaits)
+    if let election = waits.map(\.etcdElection).max(), election > 0 {
+      violation.notes.append(
+        "one failure can also take down etcd's leader, and an etcd election takes up to "
+          + Self.duration(seconds: election))
+      violation.causes +=
+        view.etcdProcesses.filter {
+          view.isWritten(EtcdTiming.electionFlag, in: $0.invocation)
+        }.compactMap(\.timing.election.span).uniqued
     }
-    guard isDelayedByEtcd, let election = view.cluster.electionBeforeTakeover else { return }
 
-    let duration = GoDuration.format(Int64((election * 1000).rounded()) * 1_000_000)
-    violation.notes.append(
-      "one failure can also take down etcd's leader, and an etcd election takes up to \(duration)")
-    violation.causes +=
-      view.etcdProcesses.filter {
-        view.isWritten(EtcdTiming.electionFlag, in: $0.invocation)
-      }.compactMap(\.timing.election.span).uniqued
+    // The reason for an impossible limit names the other waits itself.
+    if case .impossible = choice { return }
+    if waits.contains(where: \.includesDeadMember) {
+      violation.notes.append(Stall.deadMember.reason)
+    }
+    if let wait = waits.map(\.loadBalancer).max(), wait > 0 {
+      violation.notes.append(
+        "a standby waits up to \(Self.duration(seconds: wait)) for its load balancer")
+    }
+  }
+
+  private static func duration(seconds: Double) -> String {
+    GoDuration.format(Int64((seconds * 1000).rounded()) * 1_000_000)
   }
 
   private func help(for shortest: ShortestTakeover) -> String {
     let setting = view.file(limit.span.file) == nil ? "--failover" : "`controllerTakeover`"
-    let raise = "raise \(setting) to \(GoDuration.format(shortest.limit))"
-
-    switch shortest.obstacle {
-    case .etcdElection(let timeout) where timeout > EtcdTiming.defaultElectionTimeout:
-      // etcd rejects an election timeout below five heartbeats, so the two change together.
-      return "\(raise), or, if etcd's disks and network are fast enough, set its "
-        + "--\(EtcdTiming.heartbeatFlag)=\(EtcdTiming.defaultHeartbeat) and "
-        + "--\(EtcdTiming.electionFlag)=\(EtcdTiming.defaultElectionTimeout)"
-    case .healthCheck: return "\(raise), or shorten the health check"
-    case .webhooks: return "\(raise), or exempt leases in kube-system from admission webhooks"
-    case .etcdElection, .slowRequest: return raise
-    }
+    let raise = "raise \(setting) to \(shortest.text)"
+    return shortest.wayOut(for: view.assessment).map { "\(raise), or \($0)" } ?? raise
   }
 
   /// Returns the changes that give every slow replica the timings, or `nil` if one has no place for them.

@@ -49,6 +49,72 @@ import Testing
     #expect(try Haplan.run(["plan", "--failover", "8s"]).status == 0)
   }
 
+  @Test(arguments: [
+    ("--topology external", 1, "stacked etcd meets 10s, with 2 fewer machines"),
+    ("--etcd-endpoints all", 1, "`--etcd-endpoints local` meets 10s"),
+    ("--topology any", 0, "external etcd cannot fail over that quickly; its shortest limit is 30s"),
+    ("--emit k3s --output-dir out", 0, "a lost lease restarts the whole server"),
+    ("--emit talos --output-dir out", 0, "KubePrism"),
+    ("--emit kubespray,haproxy,keepalived --output-dir out", 0, "kubespray is 2.31 or later"),
+    (
+      "--emit kubespray,haproxy,keepalived --output-dir out --kubernetes-version 1.31", 1,
+      "a standby waits up to 9 s for its load balancer"
+    ),
+  ])
+  func `a plan shows the trade-off of its limit`(options: String, status: Int32, clause: String)
+    throws
+  {
+    let directory = try TemporaryDirectory()
+    let result = try directory.haplan(
+      "plan --zones a,b,c --load-balancers 2 --failover 10s -o text \(options)")
+    let text = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(result.status == status && text.contains(clause), "\(text)")
+  }
+
+  @Test(arguments: [("", 0), (", scheduler: {flags: {leader-elect-lease-duration: 16s}}", 1)])
+  func `diff accepts a complete list of members, but no longer lease beside it`(
+    lease: String, status: Int32
+  ) throws {
+    let directory = try TemporaryDirectory(files: [
+      "base.yaml": Self.spec,
+      "head.yaml": Self.spec.replacing("count: 3", with: "count: 3, etcdEndpoints: all\(lease)"),
+    ])
+    let result = try directory.haplan("diff base.yaml head.yaml")
+    #expect(
+      result.status == status && result.stdout.contains("23.8 s → 38.2 s"), "\(result.stdout)")
+  }
+
+  @Test func `another cluster's finding on the same line cancels no fix`() throws {
+    let directory = try TemporaryDirectory(files: [
+      "clusters.yaml": """
+      defaults: {masters: 3, etcd: stacked, controllerTakeover: 12s}
+      clusters:
+        quick: {version: "1.33"}
+        slow: {distribution: k3s}
+
+      """
+    ])
+    let result = try directory.haplan("check --diff --unsafe-fixes clusters.yaml")
+    #expect(
+      result.stdout.contains(/\n\+ +quick:.*renewDeadline: 4s/), "\(result.stdout)\(result.stderr)")
+  }
+
+  @Test(arguments: [
+    ("kube-scheduler", "--leader-elect-renew-deadline"), ("plndr-cp-lock", "vip_renewdeadline"),
+  ])
+  func `the help for a lost lease names its component's setting`(lease: String, setting: String)
+    throws
+  {
+    let nodes = (1...3).map { "n\($0)     Ready    control-plane   9d    v1.33.4\n" }.joined()
+    let paste =
+      "NAME   STATUS   ROLES           AGE   VERSION\n\(nodes)$ kubectl logs leader\n"
+      + "E0104 09:00:00.000000 1 leaderelection.go:297] failed to renew lease kube-system/\(lease): timed out\n"
+    let text = try Haplan.run(["check", "-"], text: paste).stdout
+    #expect(
+      text.contains("to choose") && text.contains(setting) && !text.contains("ring the machine"),
+      "\(text)")
+  }
+
   @Test(arguments: [("", true), (" $ETCD_OPTS", false)])
   func `options that were not read leave the limit unproven`(options: String, isProven: Bool) throws
   {

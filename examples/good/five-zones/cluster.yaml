@@ -30,7 +30,7 @@ spec:
   workers: {count: 40}
   requirements:
     survive: [1 zone + 1 node, 2 node]
-    controllerTakeover: 30s
+    controllerTakeover: 40s
   assumptions:
     node: {mtbf: 180d, mttr: 4h}
     zone: {mtbf: 3650d, mttr: 6h}

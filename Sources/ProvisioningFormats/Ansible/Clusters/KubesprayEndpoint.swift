@@ -30,6 +30,7 @@ extension KubesprayReader {
     readVirtualAddress()
     if readEndpoints() { return }
     if let balancer = clusterVariable("loadbalancer_apiserver") {
+      part.kubesprayBalancer = balancer.nameSpan
       if let mapping = balancer.collection, mapping.kind == .mapping { readBalancer(mapping) }
       guard flag("loadbalancer_apiserver_localhost", default: false) else { return }
     } else {

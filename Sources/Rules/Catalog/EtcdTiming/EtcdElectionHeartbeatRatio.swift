@@ -35,7 +35,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.etcdProcesses.compactMap { process in
-      var violation = violation(of: process)
+      var violation = violation(of: process, in: view)
       if violation?.failingInvocations.isEmpty == false {
         violation?.setFix(by: process.fixMatchingReplicas(in: view))
       }
@@ -43,7 +43,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
     }
   }
 
-  private func violation(of process: EtcdProcess) -> Violation? {
+  private func violation(of process: EtcdProcess, in view: ClusterView) -> Violation? {
     guard let heartbeat = process.timing.heartbeat.value,
       let election = process.timing.election.value,
       election < heartbeat.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio),
@@ -62,8 +62,11 @@ struct EtcdElectionHeartbeatRatio: Rule {
     violation.subject = process.subject
     violation.failingInvocations = isRefused ? [process.invocation] : []
     let safety: Fix.Safety = isRefused ? .safe : .unsafe
-    if heartbeat > EtcdTiming.maximumPlausibleHeartbeat,
-      election <= EtcdTiming.maximumElectionTimeout,
+
+    // A longer election would also make a takeover longer.
+    let hasTakeoverLimit = view.cluster.stated.requirements?.controllerTakeover != nil
+    let keepsElection = hasTakeoverLimit || heartbeat > EtcdTiming.maximumPlausibleHeartbeat
+    if keepsElection, election <= EtcdTiming.maximumElectionTimeout,
       election >= EtcdTiming.defaultElectionTimeout,
       let change = process.change(EtcdTiming.heartbeatFlag, to: election / 10)
     {

@@ -70,7 +70,7 @@ struct LeaderElectDurationsDiffer: Rule {
   }
 
   /// Returns a fix that applies the majority's lease duration, or else the longest, to all
-  /// replicas. Requires that client-go accepts it and that every differing replica sets the flag.
+  /// replicas. Every differing replica must set the flag, and its other durations must fit that lease.
   private func fix(_ elections: [LeaderElection]) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
     guard let lease = leases.majority ?? leases.max(),
@@ -83,7 +83,8 @@ struct LeaderElectDurationsDiffer: Rule {
     var changes: [Change] = []
     for election in elections where election.lease.value != lease {
       guard let (_, set) = election.invocation.flag(Self.flag),
-        let renewDeadline = election.renewDeadline.value, renewDeadline < lease
+        let timings = election.timings?.with(lease: lease),
+        timings == reference.timings || lease >= timings.shortestSafeLease
       else { return nil }
       changes.append(.setFlag(flagSet: set, name: Self.flag, value: text))
     }

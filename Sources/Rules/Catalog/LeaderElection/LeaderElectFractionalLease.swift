@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 
 struct LeaderElectFractionalLease: Rule {
   private static let refused = Grade.refused.only("the duration is less than 1s")
@@ -58,8 +59,7 @@ struct LeaderElectFractionalLease: Rule {
     violation.grade = isRefused ? Self.refused : nil
     violation.subject = elector.subject
     violation.failingInvocations = isRefused ? [elector.invocation] : []
-    elector.setFix(
-      &violation, .lease, to: LeaseRepair.wholeSeconds(lease), safety: isRefused ? .safe : .unsafe)
+    elector.setFix(&violation, for: .fractionalLease, safety: isRefused ? .safe : .unsafe)
     return violation
   }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectLeaseNotGreaterThanRenew: Rule {
@@ -72,13 +73,10 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     else { return nil }
     violation.failingInvocations = [elector.invocation]
 
-    // Prefer a fix that keeps the user's lease. The correction is a fallback, which also applies
-    // if the file has no place for the flags that the preferred fix adds.
-    var choices: [[LeaderElection.Timing: Int64]] = []
-    if let values = elector.valuesKeepingLease { choices.append(values) }
-    choices.append(
-      Self.correction(lease: lease, renewDeadline: renewDeadline, of: elector.election))
-    violation.fixes = choices.compactMap { elector.fix(to: $0, safety: .safe) }
+    // The first fix keeps the user's lease if it can. The next one also applies if the file has no
+    // place for the flags that the first one adds.
+    violation.fixes = elector.fixes(
+      for: .leaseWithinRenewDeadline(stated: elector.statedDurations), safety: .safe)
     violation.help =
       violation.fix?.title
       ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
@@ -86,34 +84,5 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     // If the other replicas agree on their durations, copying those replaces both fixes.
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
-  }
-
-  /// Returns the values that the author most likely meant.
-  private static func correction(lease: Int64, renewDeadline: Int64, of election: LeaderElection)
-    -> [LeaderElection.Timing: Int64]
-  {
-    let standardLease = LeaderElection.Timing.lease.standard
-    let retryPeriod = election.retryPeriod.value
-
-    // Swap a 10s lease and a 15s renew deadline, if one retry fits between the two.
-    let areDefaultsTransposed =
-      lease == LeaderElection.Timing.renewDeadline.standard && renewDeadline == standardLease
-    if areDefaultsTransposed, let retryPeriod, retryPeriod < renewDeadline - lease {
-      return [.lease: renewDeadline, .renewDeadline: lease]
-    }
-
-    // A renew deadline of more than twice a normal lease is the likelier typo. Shorten it if five
-    // retries still fit, as they do with the defaults.
-    let shorterDeadline = LeaseRepair.renewDeadline(lease: lease)
-    let isDeadlineTypo =
-      election.lease.isStated && lease >= standardLease
-      && renewDeadline > lease.saturatingMultiply(2)
-    if isDeadlineTypo, let retryPeriod, retryPeriod <= shorterDeadline / 5 {
-      return [.renewDeadline: shorterDeadline]
-    }
-
-    let longerLease = LeaseRepair.lease(renewDeadline: renewDeadline, retryPeriod: retryPeriod ?? 0)
-    guard let longerLease else { return [:] }
-    return [.lease: longerLease]
   }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectNonpositive: Rule {
@@ -48,9 +49,7 @@ struct LeaderElectNonpositive: Rule {
     else { return nil }
     violation.label = "must be greater than 0"
     violation.help = "set a positive duration, or remove the flag to use the default"
-    if let repaired = elector.election.timings.flatMap(LeaseRepair.positive) {
-      elector.setFix(&violation, to: repaired.byTiming, safety: .safe)
-    }
+    elector.setFix(&violation, for: .nonpositiveDuration, safety: .safe)
     violation.failingInvocations = [elector.invocation]
     return violation
   }

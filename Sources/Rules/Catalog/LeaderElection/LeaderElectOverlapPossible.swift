@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectOverlapPossible: Rule {
@@ -16,8 +17,8 @@ struct LeaderElectOverlapPossible: Rule {
       """,
     remedy: """
       Keep the lease duration, in whole seconds, greater than the renew deadline plus the retry \
-      period. The defaults of 15s, 10s and 2s leave a 3s margin. A component that releases its \
-      lease on losing leadership can need up to one more renew deadline.
+      period. The defaults of 15s, 10s and 2s leave a 3s margin. kube-scheduler also tries to \
+      release its lease before it exits, which can take another half of the renew deadline.
       """,
     sources: [
       "client-go tools/leaderelection/leaderelection.go renew, tryAcquireOrRenew",
@@ -61,9 +62,7 @@ struct LeaderElectOverlapPossible: Rule {
         + "\(elector.describe(.renewDeadline)) − \(elector.describe(.retryPeriod)) = "
         + GoDuration.format(timings.overlapMargin)
     ]
-    let lease = LeaseRepair.lease(
-      renewDeadline: timings.renewDeadline, retryPeriod: timings.retryPeriod)
-    elector.setFix(&violation, .lease, to: lease, safety: .unsafe)
+    elector.setFix(&violation, for: .overlap, safety: .unsafe)
     return violation
   }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
@@ -66,32 +67,12 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     ]
     violation.failingInvocations = [elector.invocation]
 
-    let values = Self.correction(
-      renewDeadline: renewDeadline, retryPeriod: retryPeriod, lease: elector.election.lease.value)
-    elector.setFix(&violation, to: values, safety: .safe)
+    elector.setFix(&violation, for: .renewDeadlineWithinRetry, safety: .safe)
     violation.help =
       violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(lowerBound)"
 
     // If the other replicas agree on their durations, copying those replaces the fix above.
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
-  }
-
-  /// Returns a longer renew deadline or a shorter retry period, so that five retries fit, as they do
-  /// with the defaults.
-  private static func correction(renewDeadline: Int64, retryPeriod: Int64, lease: Int64?)
-    -> [LeaderElection.Timing: Int64]
-  {
-    // A subsecond retry period would make leadership fragile, so treat the deadline as the typo.
-    let needsSubsecondRetry = renewDeadline < 5 * LeaseTimings.second
-    let deadlineForLease = lease.map(LeaseRepair.renewDeadline) ?? 0
-    if needsSubsecondRetry, deadlineForLease > renewDeadline, deadlineForLease / 5 >= retryPeriod {
-      return [.renewDeadline: deadlineForLease]
-    }
-
-    guard let shorterPeriod = LeaseRepair.retryPeriod(renewDeadline: renewDeadline) else {
-      return [:]
-    }
-    return [.retryPeriod: shorterPeriod]
   }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectTooFewRenewAttempts: Rule {
@@ -52,9 +53,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     violation.notes = [
       "if the API server hangs, only two attempts fit, because each waits half the renew deadline"
     ]
-    elector.setFix(
-      &violation, .retryPeriod, to: LeaseRepair.retryPeriod(renewDeadline: renewDeadline),
-      safety: .unsafe)
+    elector.setFix(&violation, for: .fewAttempts, safety: .unsafe)
     return violation
   }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct KubeVIPLeaseRatio: Rule {
@@ -64,28 +65,12 @@ struct KubeVIPLeaseRatio: Rule {
     """
   }
 
-  /// The leader election timings of kube-vip, in seconds.
-  private struct Timings: Hashable {
-    let lease: Int64
-    let renewDeadline: Int64
-    let retryPeriod: Int64
+  /// The timings that `kube-vip manifest` generates.
+  private static let manifestDefaults = timings(seconds: [5, 3, 1])
 
-    var isRenewDeadlineTooShort: Bool { renewDeadline * 5 <= retryPeriod * 6 }
-
-    func instruction(for facts: [KubeVIPFact]) -> String {
-      let prefix = facts.first?.variablePrefix ?? ""
-      return "set \(prefix)vip_leaseduration=\(lease), \(prefix)vip_renewdeadline=\(renewDeadline) "
-        + "and \(prefix)vip_retryperiod=\(retryPeriod)"
-    }
-  }
-
-  private static let manifestDefaults = Timings(lease: 5, renewDeadline: 3, retryPeriod: 1)
-
-  /// Returns timings that are valid, and that outlast an etcd election with this timeout.
-  private static func recommended(election: Int64?) -> Timings {
-    // The renew deadline is the first multiple of 5 seconds above twice the election timeout.
-    let renewDeadline = max(10, (min(election ?? 0, 50_000) * 2 / 5000 + 1) * 5)
-    return Timings(lease: renewDeadline + 5, renewDeadline: renewDeadline, retryPeriod: 2)
+  private static func timings(seconds: [Int64]) -> LeaseTimings {
+    let durations = seconds.map { $0.saturatingMultiply(LeaseTimings.second) }
+    return LeaseTimings(lease: durations[0], renewDeadline: durations[1], retryPeriod: durations[2])
   }
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -93,50 +78,63 @@ struct KubeVIPLeaseRatio: Rule {
       $0.electsLeader.value != false
     }
     if facts.isEmpty { return [] }
+
     let groups = Dictionary(grouping: facts) { fact in
       [fact.lease.value, fact.renewDeadline.value, fact.retryPeriod.value].compactMap(\.self)
     }
-    let election = view.etcdProcesses.compactMap(\.timing.election.value).max()
-    let isChosen = view.etcdProcesses.contains {
+    let isTimeoutWritten = view.etcdProcesses.contains {
       view.isWritten(EtcdTiming.electionFlag, in: $0.invocation)
     }
-    return groups.filter { $0.key.count == 3 }.compactMap { values, facts in
-      let timings = Timings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2])
-      var violation = violation(timings, facts, election: election)
-      violation?.help = Self.recommended(election: election).instruction(for: facts)
+    return groups.filter { $0.key.count == 3 }.compactMap { seconds, facts in
+      let timings = Self.timings(seconds: seconds)
+      var violation = violation(of: timings, facts, in: view)
+      violation?.help = instruction(setting: view.failover.safeStandardTimings, in: facts)
+
       // Both values are defaults: `kube-vip manifest` generates these, and RKE2 and k3s set etcd's.
-      if timings == Self.manifestDefaults, !isChosen { violation?.concernsDefaultValue = true }
+      if timings == Self.manifestDefaults, !isTimeoutWritten {
+        violation?.concernsDefaultValue = true
+      }
       return violation
     }
   }
 
-  private func violation(
-    _ timings: Timings, _ facts: [KubeVIPFact], election: Int64?
-  ) -> Violation? {
-    guard let first = facts.first else { return nil }
-    if timings.lease <= timings.renewDeadline {
+  private func violation(of timings: LeaseTimings, _ facts: [KubeVIPFact], in view: ClusterView)
+    -> Violation?
+  {
+    let renewDeadline = "renew deadline (\(seconds(timings.renewDeadline))s)"
+
+    if LeaseTimings.isTooShort(lease: timings.lease, forRenewDeadline: timings.renewDeadline) {
       return refused(
-        "lease duration (\(timings.lease)s) must exceed the renew deadline (\(timings.renewDeadline)s)",
-        [\.lease, \.renewDeadline], facts, fix: fix(timings, facts, election: election))
+        "lease duration (\(seconds(timings.lease))s) must exceed the \(renewDeadline)",
+        [\.lease, \.renewDeadline], facts, fix: fix(for: timings, facts, in: view))
     }
-    if timings.isRenewDeadlineTooShort {
+    if hasTooShortDeadline(timings) {
       return refused(
-        "renew deadline (\(timings.renewDeadline)s) must exceed 1.2 times the retry period "
-          + "(\(timings.retryPeriod)s)", [\.renewDeadline, \.retryPeriod], facts,
-        fix: fix(timings, facts, election: election))
+        "\(renewDeadline) must exceed 1.2 times the retry period (\(seconds(timings.retryPeriod))s)",
+        [\.renewDeadline, \.retryPeriod], facts, fix: fix(for: timings, facts, in: view))
     }
-    guard let election, first.renewDeadline.isStated || first.lease.isStated,
-      timings.renewDeadline * 1000 <= 2 * election
+
+    // Without a file that shows etcd's timeout, only defaults would be compared.
+    guard let first = facts.first, first.renewDeadline.isStated || first.lease.isStated,
+      view.etcdProcesses.contains(where: { $0.timing.election.value != nil }),
+      let timeout = view.cluster.longestElectionTimeout,
+      Stall.etcdElection(timeoutMilliseconds: timeout).outlasts(
+        renewDeadline: timings.renewDeadline)
     else { return nil }
-    let isCertain = timings.renewDeadline * 1000 <= election
+
+    let isCertain = timings.renewDeadline <= timeout * 1_000_000
     var violation = Violation(
-      "kube-vip's renew deadline (\(timings.renewDeadline)s) "
-        + (isCertain ? "must exceed" : "should exceed twice")
-        + " etcd's election timeout (\(DetectionLimit.text(election))), or an etcd election "
+      "kube-vip's \(renewDeadline) " + (isCertain ? "must exceed" : "should exceed twice")
+        + " etcd's election timeout (\(DetectionLimit.text(timeout))), or an etcd election "
         + (isCertain ? "drops" : "can drop") + " the VIP",
       at: first.renewDeadline.span ?? first.span)
     violation.grade = isCertain ? Self.etcd : Self.narrowMarginGrade
     return violation
+  }
+
+  private func hasTooShortDeadline(_ timings: LeaseTimings) -> Bool {
+    LeaseTimings.isTooShort(
+      renewDeadline: timings.renewDeadline, forRetryPeriod: timings.retryPeriod)
   }
 
   private func refused(
@@ -154,34 +152,43 @@ struct KubeVIPLeaseRatio: Rule {
   }
 
   /// Returns a fix after which kube-vip starts: a longer lease if that is enough, or else the
-  /// recommended timings. It changes only variables that the manifests have.
-  private func fix(_ timings: Timings, _ facts: [KubeVIPFact], election: Int64?) -> Fix? {
-    func fix(_ title: String, to new: Timings) -> Fix? {
-      let changes = facts.flatMap { fact -> [Change?] in
-        let pairs = [
-          (fact.lease, new.lease), (fact.renewDeadline, new.renewDeadline),
-          (fact.retryPeriod, new.retryPeriod),
-        ]
-        return pairs.filter { $0.value != $1 }.map { old, value in
-          old.span.map { Change.replaceText($0, String(value)) }
-        }
-      }
-      return changes.contains(nil) ? nil : Fix(title, safety: .safe, changes.compactMap(\.self))
+  /// standard timings.
+  private func fix(for timings: LeaseTimings, _ facts: [KubeVIPFact], in view: ClusterView) -> Fix?
+  {
+    let longer = view.failover.leaseChoices(correcting: .overlap, in: timings, of: nil).first
+    if let longer, let changes = changes(setting: longer, in: facts) {
+      return Fix("raise the lease duration to \(seconds(longer.lease))s", safety: .safe, changes)
     }
-    let second = LeaseTimings.second
-    let lease = LeaseRepair.lease(
-      renewDeadline: timings.renewDeadline.saturatingMultiply(second),
-      retryPeriod: timings.retryPeriod.saturatingMultiply(second))
-    if let lease, !timings.isRenewDeadlineTooShort,
-      let longer = fix(
-        "raise the lease duration to \(lease / second)s",
-        to: Timings(
-          lease: lease / second, renewDeadline: timings.renewDeadline,
-          retryPeriod: timings.retryPeriod))
-    {
-      return longer
+
+    let standard = view.failover.safeStandardTimings
+    return changes(setting: standard, in: facts).map {
+      Fix(instruction(setting: standard, in: facts), safety: .safe, $0)
     }
-    let recommended = Self.recommended(election: election)
-    return fix(recommended.instruction(for: facts), to: recommended)
   }
+
+  /// Returns the changes that set the timings, or `nil` if a manifest lacks a variable that has to change.
+  private func changes(setting timings: LeaseTimings, in facts: [KubeVIPFact]) -> [Change]? {
+    var changes: [Change] = []
+    for fact in facts {
+      let variables = [
+        (fact.lease, timings.lease), (fact.renewDeadline, timings.renewDeadline),
+        (fact.retryPeriod, timings.retryPeriod),
+      ]
+      for (old, new) in variables where old.value != seconds(new) {
+        guard let span = old.span else { return nil }
+        changes.append(.replaceText(span, String(seconds(new))))
+      }
+    }
+    return changes
+  }
+
+  private func instruction(setting timings: LeaseTimings, in facts: [KubeVIPFact]) -> String {
+    let prefix = facts.first?.variablePrefix ?? ""
+    return "set \(prefix)vip_leaseduration=\(seconds(timings.lease)), "
+      + "\(prefix)vip_renewdeadline=\(seconds(timings.renewDeadline)) and "
+      + "\(prefix)vip_retryperiod=\(seconds(timings.retryPeriod))"
+  }
+
+  /// kube-vip takes its durations in whole seconds.
+  private func seconds(_ nanoseconds: Int64) -> Int64 { nanoseconds / LeaseTimings.second }
 }

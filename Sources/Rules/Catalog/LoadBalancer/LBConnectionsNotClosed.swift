@@ -59,7 +59,7 @@ struct LBConnectionsNotClosed: Rule {
         + "open, so connected clients hang for up to \(Assessment.clientPingSeconds) s", at: first)
     violation.related = places.dropFirst().map { .init("also here", at: $0) }
     if let latest = view.assessment.timing(.takeoverAfterHang).latestSeconds {
-      let components = Words.listed(view.assessment.componentsUsingEndpoint.map(\.program))
+      let components = Words.listed(view.failover.componentsUsingEndpoint.map(\.program))
       violation.notes = ["a takeover of \(components) can take \(Int(latest.rounded(.up))) s"]
       violation.grade = Self.controllersAffectedGrade
     }

@@ -35,9 +35,11 @@ struct ComponentDown: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     if let pasted = cluster.stated.presence.pastedError,
-      case .reported = view.assessment.damage
+      case .reported(_, let nextStep) = view.assessment.damage
     {
+      // Nothing is known to be down, so the rule's own remedy does not apply.
       var violation = Violation(pasted.value.meaning, at: pasted.span)
+      violation.help = nextStep
       if pasted.value.provesOutage { violation.grade = Self.outageGrade }
       return [violation]
     }

@@ -16,7 +16,7 @@ struct RequirementUnmet: Rule {
       "the requirements in the cluster spec, in .haplan.yaml, or from --survive or --failover"
     ],
     supersedes: ["requirement-level-unknown", "requirement-unproven"],
-    fixRisk: "a shorter lease is lost sooner if the API is slow",
+    fixRisk: "quicker timings leave less room for a slow API",
     examples: [
       .bad(
         ExampleCluster.spec(

@@ -1,0 +1,51 @@
+import ClusterModel
+import FaultTolerance
+import Syntax
+
+/// Keeps the fixes of all rules from working against a limit on the takeover time.
+extension ClusterView {
+  private static let timingFlags =
+    LeaderElection.Timing.allCases.map(\.flag) + [
+      EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag,
+    ]
+
+  /// Returns the violation without the fixes that would break the limit, or miss it by more than before.
+  func withholdingSlowerFixes(of violation: Violation) -> Violation {
+    guard let limit = cluster.stated.requirements?.controllerTakeover?.value,
+      !violation.fixes.isEmpty, violation.failingInvocations.isEmpty
+    else { return violation }
+
+    let times = violation.fixes.map { takeoverSeconds(after: $0, ifAbove: limit) }
+    guard let quickest = times.compactMap(\.self).min() else { return violation }
+
+    var result = violation
+    result.fixes = zip(violation.fixes, times).filter { $1 == nil }.map(\.0)
+    guard result.fixes.isEmpty else { return result }
+
+    let tenths = Int((quickest * 10).rounded(.up))
+    result.notes.append(
+      "this is not fixed automatically, because a takeover could then take \(tenths.decimals(per: 10)) s, "
+        + "and the limit is \(GoDuration.format(limit))")
+    return result
+  }
+
+  /// Returns the takeover time after a fix, if the fix raises it and leaves it above a limit in nanoseconds.
+  private func takeoverSeconds(after fix: Fix, ifAbove limit: Int64) -> Double? {
+    var fixed = cluster
+    for case .setFlag(let flagSet, let name, let value) in fix.changes
+    where Self.timingFlags.contains(name) {
+      fixed = fixed.setting([(name, value)], of: cluster.flagSets[flagSet].component) {
+        $0.layers.contains(flagSet)
+      }
+    }
+    guard fixed !== cluster else { return nil }
+
+    let result = Assessment(fixed)
+    return Component.electing.compactMap { component -> Double? in
+      guard let before = assessment.takeover(of: component).latestSeconds,
+        let after = result.takeover(of: component).latestSeconds
+      else { return nil }
+      return after > max(before, Double(limit) / 1e9) ? after : nil
+    }.max()
+  }
+}
