@@ -51,6 +51,7 @@ controllerManager:
 
 STACKED = Layout("stacked", 3, "--emit kubeadm,haproxy,keepalived")
 QUICK_FAILOVER = Layout("quick-failover", 3, f"{STACKED.options} --failover 10s")
+LISTED_MEMBERS = Layout("listed-members", 3, f"{STACKED.options} --etcd-endpoints all --failover 32s")
 EXTERNAL = Layout("external", 5, "--emit kubeadm,haproxy,keepalived --topology external")
 # m4 and m5 are the load balancers.
 DEDICATED = Layout("dedicated", 5, "--emit kubeadm,haproxy,keepalived --load-balancers 2")

@@ -28,7 +28,7 @@ import webhooks
 import workers
 import writing
 from commands import SetupError, WrongAnswer, report
-from layouts import EXTERNAL, QUICK_FAILOVER, STACKED, UNITS
+from layouts import EXTERNAL, LISTED_MEMBERS, QUICK_FAILOVER, STACKED, UNITS
 
 SCENARIOS: dict[str, Callable[[], bool]] = {
     "plan-on-nodes": building.scenario(STACKED),
@@ -64,7 +64,8 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "failover-external-member": writing.external_member,
     "failover-nginx": writing.member_behind_nginx,
     "takeover-default": takeover.scenario(STACKED),
-    "takeover-planned": takeover.scenario(QUICK_FAILOVER, keeps_healthy_leaders=True),
+    "takeover-planned": takeover.scenario(QUICK_FAILOVER, cuts=takeover.LOCAL_MEMBER_CUTS),
+    "takeover-listed-members": takeover.scenario(LISTED_MEMBERS, cuts=takeover.LISTED_MEMBER_CUTS),
     "takeover-slow-etcd": takeover.scenario(STACKED, takeover.slow_etcd),
     "table-node": tables.scenario(tables.scheduler_leader),
     "table-load-balancer": tables.scenario(lambda cluster: cluster["m4"]),

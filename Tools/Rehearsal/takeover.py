@@ -1,12 +1,14 @@
-"""Cuts the power of the node with etcd's leader, and compares the lease takeovers with the limits of `table`."""
+"""Cuts the power of a control-plane node, and compares the lease takeovers with the limits of `table`."""
 
 import json
+import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 
 from building import start
-from cluster import LEASES, Cluster, add_flag
+from cluster import LEASES, MANIFESTS, Cluster, add_flag
 from commands import WrongAnswer, report, require
 from layouts import Layout
 from machine import Machine
@@ -64,6 +66,17 @@ def move_etcd_leader(cluster: Cluster, target: Machine) -> None:
     require(is_leader, 60, f"{target.name} did not become etcd's leader")
 
 
+def wait_for_connections(cluster: Cluster) -> None:
+    """Waits until each API server uses every member that it lists. After a power cut, its clients back off."""
+    def is_connected(node: Machine) -> bool:
+        listed = node.output(f"grep -e --etcd-servers= /{MANIFESTS}/kube-apiserver.yaml")
+        sockets = node.output("ss -Htnp state established | grep kube-apiserver || true")
+        # Each resource type has a client, with one connection to each member.
+        return len({sockets.count(f" {address} ") for address in re.findall(r"//([\d.:]+)", listed)}) == 1
+
+    require(lambda: all(map(is_connected, cluster.nodes)), 180, "an API server did not reconnect to etcd")
+
+
 def wait_for_renewal(cluster: Cluster, lease: str, through: Machine) -> None:
     """Returns just after a renewal, which is the worst time for a power cut."""
     before = lease_field(cluster, lease, "renewTime", through)
@@ -74,13 +87,14 @@ def wait_for_renewal(cluster: Cluster, lease: str, through: Machine) -> None:
         time.sleep(STEP_SECONDS)
 
 
-def watch(cluster: Cluster, victim: Machine, limit: float) -> tuple[dict[str, float], list[str]]:
-    """Powers off a node that leads etcd.
+def watch(cluster: Cluster, victim: Machine, limit: float, *, leads_etcd: bool) -> tuple[dict[str, float], list[str]]:
+    """Powers off a node, after making its etcd member the leader or a follower.
 
     Returns the seconds until each of its leases had a new holder, and the leases that other nodes lost.
     """
     survivor = next(node for node in cluster.nodes if node is not victim)
-    move_etcd_leader(cluster, victim)
+    wait_for_connections(cluster)
+    move_etcd_leader(cluster, victim if leads_etcd else survivor)
     wait_for_renewal(cluster, "kube-scheduler", survivor)
     before = holders(cluster)
     lost = {lease for lease, identity in before.items() if is_on(identity, victim)}
@@ -115,27 +129,43 @@ def node_without_lease(cluster: Cluster) -> Machine:
     return next(node for node in cluster.nodes if not any(is_on(identity, node) for identity in identities))
 
 
-def scenario(layout: Layout, edit: Callable[[Machine], None] = lambda machine: None, *,
-             keeps_healthy_leaders: bool = False) -> Callable[[], bool]:
-    """Returns a scenario that powers off the node with the leaders of both etcd and the scheduler.
+@dataclass(frozen=True)
+class Cut:
+    """A kind of power cut, which a scenario repeats."""
 
-    With `keeps_healthy_leaders`, it also powers off a node that leads only etcd, and no other leader may exit.
-    """
+    choose: Callable[[Cluster], Machine]
+    leads_etcd: bool
+    # Whether it is a failure if a leader on another node exits.
+    keeps_healthy_leaders: bool
+
+
+BOTH_LEADERS = Cut(scheduler_leader, leads_etcd=True, keeps_healthy_leaders=False)
+LOCAL_MEMBER_CUTS = (Cut(scheduler_leader, leads_etcd=True, keeps_healthy_leaders=True),
+                     Cut(node_without_lease, leads_etcd=True, keeps_healthy_leaders=True))
+# Requests to a lost member hang for 10 s. The planned renew deadline covers that, but not an etcd election as well.
+LISTED_MEMBER_CUTS = (BOTH_LEADERS,
+                      Cut(scheduler_leader, leads_etcd=False, keeps_healthy_leaders=False),
+                      Cut(node_without_lease, leads_etcd=False, keeps_healthy_leaders=True))
+
+
+def scenario(layout: Layout, edit: Callable[[Machine], None] = lambda machine: None, *,
+             cuts: Sequence[Cut] = (BOTH_LEADERS,)) -> Callable[[], bool]:
+    """Returns a scenario that repeats each power cut. No takeover may exceed its limit."""
     def rehearse() -> bool:
         cluster = start(layout, edit)
         limits = predict()
-        choices = [scheduler_leader] * TRIALS + [node_without_lease] * (TRIALS if keeps_healthy_leaders else 0)
 
         is_as_predicted = True
-        for choose in choices:
-            victim = choose(cluster)
-            takeovers, exits = watch(cluster, victim, max(limits.values()))
+        for cut in (cut for cut in cuts for _ in range(TRIALS)):
+            victim = cut.choose(cluster)
+            takeovers, exits = watch(cluster, victim, max(limits.values()), leads_etcd=cut.leads_etcd)
             results = [f"{lease} took over after {seconds:.1f} s" for lease, seconds in sorted(takeovers.items())]
             results += [f"the healthy {lease} exited" for lease in exits] or ["no healthy leader exited"]
-            report(f"powered off {victim.name}: {'; '.join(results)}")
+            role = "leader" if cut.leads_etcd else "follower"
+            report(f"powered off {victim.name} (etcd {role}): {'; '.join(results)}")
 
             is_late = any(seconds > limits[lease] for lease, seconds in takeovers.items())
-            if is_late or keeps_healthy_leaders and exits:
+            if is_late or cut.keeps_healthy_leaders and exits:
                 is_as_predicted = False
         return is_as_predicted
     return rehearse
