@@ -45,13 +45,13 @@ extension Member {
       hasGuessedNode: keepsAddresses && hasGuessedNode)
   }
 
-  /// Returns a copy with another learner status.
-  public func with(isLearner: Bool) -> Member {
+  /// Returns a copy with another learner status, or in other failure domains.
+  public func with(isLearner: Bool? = nil, domains: [FailureDomain]? = nil) -> Member {
     Member(
       name: name, isNameStated: isNameStated, clientURLs: clientURLs,
       peerURLs: peerURLs, listenURLs: listenURLs, node: node,
-      isLearner: isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
-      id: id, domains: domains, span: span, statedNode: statedNode,
+      isLearner: isLearner ?? self.isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
+      id: id, domains: domains ?? self.domains, span: span, statedNode: statedNode,
       hasGuessedURL: hasGuessedURL, hasGuessedNode: hasGuessedNode)
   }
 }

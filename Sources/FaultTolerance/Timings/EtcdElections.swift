@@ -48,7 +48,7 @@ extension Cluster {
     switch managingTool {
     case .k3s, .rke2: etcd.topology?.value == .external ? nil : .rancher
     case .kubespray: .kubespray
-    default: nil
+    default: formats.contains(.rke) ? .rancher : nil
     }
   }
 

@@ -76,7 +76,7 @@ extension ClusterFragment {
 
   /// Adds a VIP holder, such as keepalived, on every node that runs an API server.
   package mutating func addVIP(
-    _ address: Located<String>, heldBy kind: LoadBalancer.Kind, at place: Span
+    _ address: Located<String>?, heldBy kind: LoadBalancer.Kind, at place: Span
   ) {
     for node in nodes where node.components.contains(.apiServer) {
       var fact = LoadBalancerFact(kind, "\(kind.rawValue)-\(node.name)", at: place)

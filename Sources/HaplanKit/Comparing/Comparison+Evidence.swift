@@ -5,14 +5,42 @@ internal import Syntax
 
 /// The regressions in what haplan can see. After one, a later loss would go unnoticed.
 extension Comparison {
-  static func lossOfCheck(_ subject: String, becoming state: String) -> DiffReport.Fact {
+  /// Returns the losses of evidence in a cluster that both revisions have.
+  func lossesOfEvidence(from old: ClusterFigures, to new: ClusterFigures, sharedHead: Assessment)
+    -> [DiffReport.Fact]
+  {
+    let (before, after) = (old.described.cluster, new.described.cluster)
+    // A running cluster and its config show different things.
+    guard !before.isObserved, !after.isObserved, Self.hasEvidenceToLose(before, becoming: after)
+    else {
+      return []
+    }
+
+    let losses = Self.lossesOfVerdict(from: (before, old), to: (after, new))
+    guard losses.isEmpty else { return losses }
+    return Self.unknownDomains(from: old.working, to: sharedHead.onceStarted ?? sharedHead)
+  }
+
+  /// Returns the losses of evidence in a cluster that the head no longer has.
+  func lossesOfRemoved(_ cluster: Cluster) -> [DiffReport.Fact] {
+    var facts: [DiffReport.Fact] = []
+    if isUnread(cluster) { facts.append(Self.lossOfCheck("cluster", becoming: "not recognized")) }
+
+    // Without the cluster, nothing checks its requirements any more.
+    if cluster.stated.requirements != nil {
+      facts.append(Self.lossOfCheck("cluster with requirements", becoming: "removed"))
+    }
+    return facts
+  }
+
+  private static func lossOfCheck(_ subject: String, becoming state: String) -> DiffReport.Fact {
     .init(
       .cluster, subject: subject, before: .init("checked"), after: .init(state), direction: .worse)
   }
 
   /// Returns whether it matters if less is known about a cluster. A single node has no redundancy to lose, but
   /// its clients are cut off if they keep using a VIP that is gone.
-  static func hasEvidenceToLose(_ before: Cluster, becoming after: Cluster) -> Bool {
+  private static func hasEvidenceToLose(_ before: Cluster, becoming after: Cluster) -> Bool {
     guard before.isControlPlaneComplete, before.controlPlaneNodes.count == 1,
       before.etcd.members.count <= 1
     else { return true }
@@ -23,7 +51,7 @@ extension Comparison {
 
   /// Returns the fact that a verdict, or the load balancers behind it, can no longer be seen. The
   /// figures would hide that, because they only count what is known.
-  static func lossesOfEvidence(
+  private static func lossesOfVerdict(
     from old: (cluster: Cluster, figures: ClusterFigures),
     to new: (cluster: Cluster, figures: ClusterFigures)
   ) -> [DiffReport.Fact] {
@@ -63,50 +91,21 @@ extension Comparison {
       direction: .worse)
   }
 
-  /// Returns whether the verdict, or the tolerance for a failure-domain type, is no longer known.
-  static func hasNewUnknown(
-    from old: (cluster: Cluster, figures: ClusterFigures), to new: ClusterFigures
-  ) -> Bool {
-    if old.figures.hasVerdict, !new.hasVerdict { return true }
-    return old.cluster.levels.contains { level in
-      old.figures.working.tolerance(against: .domain(level)).proven != nil
-        && new.working.tolerance(against: .domain(level)).proven == nil
-    }
-  }
-
-  /// Withdraws the improvement of a figure that counts only the known failure domains.
-  static func withoutGain(_ fact: DiffReport.Fact) -> DiffReport.Fact {
-    let isTotal = [.singlePointsOfFailure, .downtimeMinutesPerYear].contains(fact.metric)
-    guard isTotal, fact.direction == .better else { return fact }
-
-    var fact = fact
-    fact.direction = .changed
-    fact.after = DiffReport.Value(fact.after.text, spoken: fact.after.spoken)
-    return fact
-  }
-
   /// Returns a fact for each failure-domain type whose tolerance was known, and no longer is.
-  static func unknownDomains(
-    from old: (cluster: Cluster, figures: ClusterFigures),
-    to new: (cluster: Cluster, figures: ClusterFigures)
-  ) -> [DiffReport.Fact] {
-    let before = old.figures.working
-    let after = new.figures.working
+  private static func unknownDomains(from before: Assessment, to after: Assessment) -> [DiffReport
+    .Fact]
+  {
     guard after.status(of: .controlPlane) == .works else { return [] }
 
-    return old.cluster.levels.compactMap { level in
+    return before.cluster.levels.compactMap { level in
       guard let count = before.tolerance(against: .domain(level)).proven,
         after.tolerance(against: .domain(level)).proven == nil
       else { return nil }
 
-      let isLost: Bool
-      if new.cluster.levels.contains(level) {
-        // Load balancers that the input shows for the first time were never known to be spread.
-        isLost = count > 0 && new.figures.clientAccess <= old.figures.clientAccess
-      } else {
-        isLost = count > 0 || before.hasFatalDomain(at: level)
-      }
-      guard isLost else { return nil }
+      // Dropping every label also hides a failure domain that is a single point of failure.
+      let hidesFatalDomain =
+        !after.cluster.levels.contains(level) && before.hasFatalDomain(at: level)
+      guard count > 0 || hidesFatalDomain else { return nil }
 
       return DiffReport.Fact(
         .cluster, subject: "\(Words.plural(DomainType(level).noun)) that can be lost",

@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import Reporting
 internal import Rules
+internal import Syntax
 
 /// Compares the findings of one cluster by rule, subject and extent, whether or not they are suppressed.
 /// A finding with another message is the same finding, unless it has become worse.
@@ -12,16 +13,17 @@ struct FindingChanges {
   private(set) var revealed: [DiffReport.LocatedFinding] = []
   /// The findings that the change introduces or alters, and suppresses.
   private(set) var accepted: [SuppressedFinding] = []
+  /// The components whose timings had a finding that the head no longer has, whether or not it was suppressed.
+  private(set) var repairedTimings: [Component] = []
 
   /// Pairs the findings before a change (`base`) with those after it (`head`), and classifies the rest.
   /// A change accepts a finding by adding a suppression for it.
   ///
   /// `baseName` and `headName` name the cluster, and are `nil` on a side that lacks it. If both are `nil`,
-  /// the findings that belong to no cluster are compared. `hiddenInBase` has the faults that the base
-  /// already had, but did not report because of a larger one.
+  /// the findings that belong to no cluster are compared.
   init(
     base: Comparison.Side, baseName: String?, head: Comparison.Side, headName: String?,
-    acceptance: Acceptance, hiddenInBase: HiddenFindings? = nil
+    acceptance: Acceptance
   ) {
     var unpaired = UnpairedFindings(base: base, baseName: baseName, head: head, headName: headName)
 
@@ -46,20 +48,31 @@ struct FindingChanges {
       var located = head.located(finding)
       located.oldSuppression = oldSuppression
       located.isWorsened = unpaired.takeMilderForm(of: finding) != nil
-      if !located.isWorsened, hiddenInBase?.contains(finding) == true {
+      new.append(located)
+    }
+    gone = unpaired.reportedInBase.map(base.located)
+    repairedTimings =
+      (unpaired.reportedInBase + unpaired.suppressedInBase).flatMap(\.timedComponents).uniqued
+  }
+
+  /// Stops counting as new the findings for faults that the base had, but did not report because of a larger one.
+  mutating func reveal(_ hidden: HiddenFindings) {
+    let candidates = new
+    new = []
+    for located in candidates {
+      if !located.isWorsened, hidden.contains(located.finding) {
         revealed.append(located)
       } else {
         new.append(located)
       }
     }
-    gone = unpaired.reportedInBase.map(base.located)
   }
 }
 
 /// The findings on each side of a change that have no counterpart on the other side yet.
 private struct UnpairedFindings {
   private(set) var reportedInBase: [Finding] = []
-  private var suppressedInBase: [Finding] = []
+  private(set) var suppressedInBase: [Finding] = []
   private var reportedInHead: [Finding] = []
   private(set) var suppressedInHead: [SuppressedFinding] = []
 

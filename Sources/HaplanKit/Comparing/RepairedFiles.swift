@@ -59,10 +59,11 @@ struct RepairedFiles {
     // Some cuts lose nothing, such as one from four stacked nodes to three.
     let old = base.assessment(of: before)
     let new = head.assessment(of: after)
-    let losses = Comparison.regressions(
-      from: old.withoutStartupFailures, to: new.withoutStartupFailures
-    ).filter { [.tolerance, .etcdTolerates, .singlePointsOfFailure].contains($0.metric) }
-    guard Comparison.excusingSpares(losses).contains(where: { $0.direction == .worse }) else {
+    let losses = FigureChanges(from: old.withoutStartupFailures, to: new.withoutStartupFailures)
+      .regressions.filter {
+        [.tolerance, .etcdTolerates, .singlePointsOfFailure].contains($0.metric)
+      }
+    guard losses.excusingSpares.contains(where: { $0.direction == .worse }) else {
       return nil
     }
 

@@ -115,7 +115,7 @@ package enum Improving {
       start, for: unmetGoals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
     var result = makeEntry(outcome.answer, goals: outcome.goals)
     if isDetailed, case .change(_, let best, _) = outcome.answer {
-      result.losses = Comparison.regressions(from: start, to: Assessment(best.cluster)).filter {
+      result.losses = FigureChanges(from: start, to: Assessment(best.cluster)).regressions.filter {
         isProven(before: $0, in: start)
       }
     }

@@ -132,7 +132,7 @@ struct DesignFigures {
 
   private mutating func addTolerance(_ assessment: Assessment, components: [ComponentTable.Row]) {
     let cluster = assessment.cluster
-    let figures = ClusterFigures.figures(of: assessment, besides: nil)
+    let figures = ClusterFigures.tolerances(of: ClusterFigures.evaluated(assessment, besides: nil))
     let down =
       assessment.status(of: .controlPlane) == .down ? DesignFigure("down", meaning: .down) : nil
     for type in [.machine, .etcdMember, .loadBalancer]

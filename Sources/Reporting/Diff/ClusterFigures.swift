@@ -26,7 +26,6 @@ package struct ClusterFigures {
   /// The evidence for the way from clients to the API, from the weakest to the strongest.
   package enum ClientAccess: Comparable { case unknown, assumed, known }
 
-  package let figures: [Figure]
   package let summary: Summary
   /// Whether the input shows if the control plane survives a failure, once every component starts.
   package let hasVerdict: Bool
@@ -39,7 +38,7 @@ package struct ClusterFigures {
   /// The assessment once every component starts.
   package let working: Assessment
 
-  package init(_ assessment: Assessment, besides other: Cluster?) {
+  package init(_ assessment: Assessment) {
     described = assessment
     summary = assessment.summary
     let evaluated =
@@ -54,7 +53,6 @@ package struct ClusterFigures {
       clientAccess = .unknown
     }
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
-    figures = Self.figures(of: assessment, besides: other)
   }
 
   /// Returns whether less is known about client access than in an earlier version, other than because
@@ -63,16 +61,18 @@ package struct ClusterFigures {
     clientAccess < earlier.clientAccess && !working.hasFoundBalancers(asGoodAs: earlier.working)
   }
 
-  /// `other` is the cluster on the other side. If the etcd topology is unknown, the figures assume
-  /// stacked etcd as the verdict does, unless `other` has external etcd.
-  package static func figures(of described: Assessment, besides other: Cluster?) -> [Figure] {
-    let cluster = described.cluster
-    var assessment = described
-    if cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external,
-      let supposed = assessment.assumingTypicalTopology
-    {
-      assessment = supposed.assessment
+  /// Returns the assessment behind the figures. If the etcd topology is unknown, it assumes stacked etcd as
+  /// the verdict does, unless the `other` revision has external etcd.
+  package static func evaluated(_ described: Assessment, besides other: Cluster?) -> Assessment {
+    guard described.cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external else {
+      return described
     }
+    return described.assumingTypicalTopology?.assessment ?? described
+  }
+
+  /// Returns the figures of an `evaluated` assessment, apart from its `times`.
+  package static func tolerances(of assessment: Assessment) -> [Figure] {
+    let cluster = assessment.cluster
     var figures = Self.etcd(EtcdFacts(assessment.cluster))
     let outages = cluster.spoken(cluster.stated.outages ?? [])
     figures.append(
@@ -81,11 +81,7 @@ package struct ClusterFigures {
         value: .init(
           outages.isEmpty ? "nothing" : outages.joined(separator: ", "),
           number: Double(outages.count)), meaning: .lessIsBetter))
-    for service in Service.allCases {
-      figures += Self.figures(of: service, assessment, besides: other)
-    }
-    figures += Self.times(assessment)
-    return figures + Self.foundMachineNames(in: cluster, besides: other)
+    return figures + Service.allCases.flatMap { Self.figures(of: $0, assessment) }
   }
 
   /// Returns the parts of the summary that count as a change: its claims and their evidence, but
@@ -102,10 +98,9 @@ package struct ClusterFigures {
   }
 
   /// Lists the machines of a partly described cluster, because its headline only counts them.
-  private static func foundMachineNames(in cluster: Cluster, besides other: Cluster?) -> [Figure] {
-    guard let other, !cluster.isControlPlaneComplete, !other.isControlPlaneComplete else {
-      return []
-    }
+  package static func foundMachineNames(in cluster: Cluster, besides other: Cluster) -> [Figure] {
+    guard !cluster.isControlPlaneComplete, !other.isControlPlaneComplete else { return [] }
+
     func figure(_ metric: DiffReport.Metric, _ subject: String, _ names: [String]) -> Figure {
       Figure(
         metric: metric, subject: subject,
@@ -135,9 +130,7 @@ package struct ClusterFigures {
     ]
   }
 
-  private static func figures(
-    of service: Service, _ assessment: Assessment, besides other: Cluster?
-  ) -> [Figure] {
+  private static func figures(of service: Service, _ assessment: Assessment) -> [Figure] {
     let status = assessment.status(of: service)
     let rank: Double? =
       switch status {
@@ -165,16 +158,16 @@ package struct ClusterFigures {
         value: .init(text, number: row.tolerance.limit.map { isAny ? .infinity : Double($0) }),
         meaning: row.tolerance.proven == nil ? .upperBound : .moreIsBetter)
     }
-    // The length of a partial list proves nothing. `Comparison.addingCertainLosses` compares those.
+    // The length of a partial list proves nothing. `FigureChanges.addingCertainLosses` compares those.
     let singlePoints = assessment.singlePointsOfFailure(of: service)
     if singlePoints.isComplete {
-      let compared = comparablePoints(among: singlePoints.certain, with: other)
       figures.append(
         Figure(
           metric: .singlePointsOfFailure, subject: "single points of failure",
           service: service,
           value: value(
-            of: singlePoints, number: extent(ofSinglePoints: compared, in: assessment.cluster)),
+            of: singlePoints,
+            number: extent(ofSinglePoints: singlePoints.certain, in: assessment.cluster)),
           meaning: .lessIsBetter)
       )
     }
@@ -203,17 +196,6 @@ package struct ClusterFigures {
       listed { $0.label }, spoken: listed { "\($0.failureClass.name) \($0.name)" }, number: number)
   }
 
-  /// Returns the single points of failure that count in a comparison. If a machine is one, its zone is
-  /// one too, whether or not it has a label. Adding the first zone labels therefore adds no risk.
-  private static func comparablePoints(among points: [Element], with other: Cluster?) -> [Element] {
-    guard let other, points.contains(where: { $0.failureClass == .machine }) else { return points }
-
-    return points.filter { point in
-      guard case .domain(let level) = point.failureClass else { return true }
-      return other.levels.contains(level)
-    }
-  }
-
   /// Returns the number by which single points of failure are compared. An API server that keeps the VIP is one
   /// only while its node holds that VIP, so it counts by its share of the nodes.
   private static func extent(ofSinglePoints points: [Element], in cluster: Cluster) -> Double {
@@ -222,18 +204,18 @@ package struct ClusterFigures {
       / Double(max(1, cluster.apiServers.count))
   }
 
-  private static func times(_ assessment: Assessment) -> [Figure] {
+  /// Returns the failover times.
+  package static func times(of assessment: Assessment) -> [Figure] {
     // These differ between healthy designs, and no requirement limits them.
     let neutral: [(Timing, String, TimelineEvent.Kind)] = [
       (.vipFailover, "worst-case VIP failover", .vipMoves),
       (.balancerEjection, "worst-case time to drop a backend", .backendDropped),
       (.nodeToEviction, "worst-case time to pod eviction", .podsEvicted),
     ]
-    func figure(
-      _ timing: Timing, _ title: String, _ meaning: Figure.Meaning, isKnown: Bool = true,
-      remark: String = ""
-    ) -> Figure {
-      let latest = isKnown ? assessment.timing(timing).latestSeconds : nil
+    func figure(_ timing: Timing, _ title: String, _ meaning: Figure.Meaning, remark: String = "")
+      -> Figure
+    {
+      let latest = assessment.timing(timing).latestSeconds
       return Figure(
         metric: .latestSeconds(timing), subject: title,
         value: .init(
@@ -241,13 +223,8 @@ package struct ClusterFigures {
         meaning: meaning)
     }
 
-    // If etcd rejects its timings, the takeover time falls back on defaults. Treat it as unknown, so
-    // that correcting those timings does not count as a regression.
-    let hasRejectedEtcdTimings =
-      assessment.cluster.refused.contains { $0.component == .etcd }
-      && assessment.timing(.etcdElection) == .unknown
     func takeover(of component: Component, _ timing: Timing, _ title: String) -> Figure {
-      var figure = figure(timing, title, .lessIsBetter, isKnown: !hasRejectedEtcdTimings)
+      var figure = figure(timing, title, .lessIsBetter)
       figure.rank = assessment.takeoverWithOneListedMember(of: component).latestSeconds
       return figure
     }

@@ -19,7 +19,9 @@ package enum DiffJSON {
     .object("The changes to one cluster, or to the findings about files.") {
       $0.key("name", .text, "The cluster name, or `files` for findings about files.") { $0.name }
       $0.key("change", .word, "The type of change to the cluster.") { $0.change }
-      $0.key("worse", .boolean, "Whether the cluster got worse.") { $0.isWorse }
+      $0.key("worse", .boolean, "Whether the cluster has a regression or a new finding.") {
+        $0.isWorse
+      }
       $0.key(
         "verdict",
         .object("The summary headline; null on a side that does not have the cluster.") {
@@ -35,6 +37,7 @@ package enum DiffJSON {
         }
       ) { $0 }
       $0.key("reasons", .texts, "The reasons that new suppressions give.") { $0.reasons }
+      $0.key("notices", .texts, "Remarks on the change that do not make it fail.") { $0.notices }
       $0.key("facts", .list(of: fact), "The metrics that changed.") { $0.facts }
       $0.key(
         "findings",

@@ -43,6 +43,7 @@ package enum DiffMarkdown {
     lines += entry.reasons.flatMap { ["Reason given: \(escaped($0))", ""] }
     lines += list("Findings that a larger fault used to hide", entry.revealed)
     lines += list("Resolved findings", entry.gone)
+    lines += entry.notices.flatMap { ["Note: \(Markdown.prose($0)).", ""] }
     while lines.last?.isEmpty == true { lines.removeLast() }
     return lines
   }

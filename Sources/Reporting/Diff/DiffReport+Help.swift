@@ -25,7 +25,11 @@ extension DiffReport {
 
   /// The steps that accept the deliberate regressions.
   var help: [Help] {
-    let worse = entries.filter(\.isWorse)
+    // Accepting a made-up value would leave it in the config.
+    let worse = entries.filter { $0.isWorse && $0.failure != .unreplacedValue }
+    let replacement =
+      entries.contains { $0.failure == .unreplacedValue }
+      ? [Help(text: "Replace each marked value with the real one, and delete its comment.")] : []
     var commands: [String] = []
     var comments: [String] = []
     var incomplete: [String] = []
@@ -53,7 +57,8 @@ extension DiffReport {
           "has another regression, so also add `# haplan: ignore[regression] REASON` to its config."
       )
     }
-    return others.map { Help(text: $0) } + steps.filter { !$0.lines.isEmpty } + additions
+    return replacement + others.map { Help(text: $0) } + steps.filter { !$0.lines.isEmpty }
+      + additions
   }
 }
 

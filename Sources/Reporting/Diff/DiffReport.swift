@@ -10,6 +10,13 @@ package struct DiffReport {
     case worse, better, changed
   }
 
+  /// The reason why a cluster fails the comparison. The raw value is shown in its heading.
+  enum Failure: String {
+    case worseFigure = "worse"
+    case newFinding = "new finding"
+    case unreplacedValue = "unreplaced value"
+  }
+
   /// A property of a cluster that can change.
   package enum Metric: Sendable, Hashable {
     case voters, etcdTolerates, missing, status, tolerance, singlePointsOfFailure
@@ -58,7 +65,7 @@ package struct DiffReport {
     package var isAccepted = false
 
     /// Whether the fact makes `diff` fail.
-    var isRegression: Bool { direction == .worse && !isAccepted }
+    package var isRegression: Bool { direction == .worse && !isAccepted }
 
     /// Whether a figure only reads differently, as when it becomes a default or is no longer reported.
     var isRestatement: Bool {
@@ -165,6 +172,10 @@ package struct DiffReport {
     package let suppressed: [LocatedFinding]
     /// Findings for faults that were already there, but hidden by a larger one.
     package var revealed: [LocatedFinding] = []
+    /// Remarks on the change that do not make it fail, each as a clause.
+    package var notices: [String] = []
+    /// Whether the head still has a value that a fix made up and marked.
+    package var hasUnreplacedValue = false
     /// The way to accept the new errors and warnings; `nil` if there are none.
     package var acceptance: Acceptance?
     /// Whether a regression would remain after that, because no finding explains it.
@@ -206,7 +217,7 @@ package struct DiffReport {
       return [old, new].compactMap(\.self)
     }
 
-    /// The facts, without those that repeat a change in the headline.
+    /// The facts, without those that repeat a change in the headline. One that fails the run stays as its reason.
     private var additionalFacts: [Fact] {
       guard let before, let after, before.headline != after.headline else { return facts }
       let overall = facts.filter { $0.service == .controlPlane }
@@ -217,13 +228,25 @@ package struct DiffReport {
       return facts.filter { fact in
         let isTolerance =
           [.status, .tolerance, .singlePointsOfFailure, .etcdTolerates].contains(fact.metric)
-        return !isTolerance || fact.direction != leading?.direction
+        let isReason = fact.isRegression && (fact == leading || leading?.isRegression == false)
+        return !isTolerance || fact.direction != leading?.direction || isReason
       }
     }
 
     /// Whether a regression is not accepted, or there is a new error or warning.
-    package var isWorse: Bool {
-      facts.contains(where: \.isRegression) || newFindings.contains { $0.severity >= .warning }
+    package var isWorse: Bool { failure != nil }
+
+    /// The kind of change that makes the entry fail, if any.
+    var failure: Failure? {
+      if facts.contains(where: \.isRegression) { return .worseFigure }
+
+      let failing = newFindings.filter { $0.severity >= .warning }
+      if failing.isEmpty { return nil }
+
+      // A made-up value also keeps a requirement from being proven.
+      let rulesOfValues = [Catalog.placeholderLeft.name, Catalog.unprovenRequirement.name]
+      let isOnlyAboutValues = failing.allSatisfy { rulesOfValues.contains($0.rule) }
+      return hasUnreplacedValue && isOnlyAboutValues ? .unreplacedValue : .newFinding
     }
 
     /// The facts for display, with identical changes to several services merged.
@@ -240,10 +263,14 @@ package struct DiffReport {
       // A service that is down has no figures, which its status already says.
       let stopped = Set(self.facts.filter { $0.metric == .status }.map(\.service))
       let changes = additionalFacts.filter { !$0.isRestatement }
-      let facts = changes.filter { !changes.contains(where: $0.follows) }.filter {
+      var facts = changes.filter { !changes.contains(where: $0.follows) }.filter {
         $0.metric == .status || $0.service == nil || !stopped.contains($0.service)
           || $0.isRegression
       }
+      if !facts.contains(where: \.isRegression) {
+        facts += changes.filter(\.isRegression).prefix(1)
+      }
+
       let groups = Dictionary(grouping: facts, by: key)
       return facts.map(key).uniqued.flatMap { key -> [Fact] in
         guard let group = groups[key], var fact = group.first, group.count > 1 else {
@@ -260,13 +287,14 @@ package struct DiffReport {
     /// Whether the entry has no changes to report.
     package var isUnchanged: Bool {
       change == .same && facts.isEmpty && newFindings.isEmpty && gone.isEmpty && suppressed.isEmpty
-        && revealed.isEmpty
+        && revealed.isEmpty && notices.isEmpty
     }
 
     /// Whether there is anything to print below the entry's heading.
     var isShown: Bool {
       let findings = newFindings + gone + suppressed + revealed
       return !shownSummaries.isEmpty || !mergedFacts.isEmpty || !findings.isEmpty
+        || !notices.isEmpty
     }
 
     /// Whether the entry is about a cluster, rather than about findings that belong to none.
@@ -275,12 +303,12 @@ package struct DiffReport {
     /// The heading of the entry.
     var title: String { isCluster ? name : "Findings outside the clusters" }
 
-    /// ` (new)`, ` (removed)`, ` (worse)` or nothing.
+    /// ` (new)`, ` (removed)`, the kind of failure in parentheses, or nothing.
     var mark: String {
       switch change {
       case .added: " (new)"
       case .removed: " (removed)"
-      case .same, .changed: isWorse && isCluster ? " (worse)" : ""
+      case .same, .changed: isCluster ? failure.map { " (\($0.rawValue))" } ?? "" : ""
       }
     }
   }
@@ -329,9 +357,12 @@ package struct DiffReport {
   private var totals: String {
     guard !entries.isEmpty else { return "nothing to compare" }
     let clusters = entries.filter { $0.isCluster && $0.isCounted }
-    let (worse, silent) = (clusters.count(where: \.isWorse), clusters.count(where: \.isUnchanged))
+    let (failing, silent) = (clusters.count(where: \.isWorse), clusters.count(where: \.isUnchanged))
+    func count(_ failure: Failure) -> Int { clusters.count { $0.failure == failure } }
     let counts = [
-      (worse, "got worse"), (clusters.count - worse - silent, "changed"), (silent, "unchanged"),
+      (count(.worseFigure), "got worse"), (count(.newFinding), "with a new finding"),
+      (count(.unreplacedValue), "with an unreplaced value"),
+      (clusters.count - failing - silent, "changed"), (silent, "unchanged"),
     ]
     var parts = counts.filter { $0.0 > 0 }.enumerated().map { index, part in
       "\(index == 0 ? Words.counted(part.0, "cluster") : String(part.0)) \(part.1)"

@@ -62,6 +62,7 @@ package enum DiffText {
     }
     for reason in entry.reasons { add("reason", .note, reason) }
     for finding in entry.gone { add("gone", .fix, findingLine(finding)) }
+    for notice in entry.notices { add("note", .note, notice) }
     return lines
   }
 

@@ -26,6 +26,7 @@ package enum TableCheck {
     let owners = TableOwners(of: tables.map(\.facts), among: report.clusters)
     var stale = owners.clustersWithoutTable.map { "\(TableFacts.title($0)) has no table" }
     var news: [String] = []
+    let isDetailed = hasDetails(text)
     for table in tables {
       guard let cluster = owners[table.facts.title] else { continue }
       let current = TableFacts(cluster)
@@ -36,10 +37,12 @@ package enum TableCheck {
       stale += gone.map { "\(title): the table \($0), but the config does not" }
 
       let figures = table.facts.lines.dropFirst().filter { !shown.contains($0) }
+      let shownFacts = ShownFacts(
+        of: cluster, in: table.layout, isJSON: isJSON, hasDetails: isDetailed)
       let changes = FactChanges(
         from: [title] + figures, in: table.layout,
         to: current.lines(in: table.layout, isJSON: isJSON),
-        showsAllTimings: isJSON)
+        shown: shownFacts)
       let texts = changes.texts.map { "\(title): \($0)" }
       if changes.isStale { stale += texts } else { news += texts }
 

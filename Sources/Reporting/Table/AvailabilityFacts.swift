@@ -8,6 +8,11 @@ extension Assessment {
     guard status(of: .apiWrite) == .works, let share = unavailability(of: .apiWrite) else {
       return nil
     }
+    return availabilityWords(unavailability: share)
+  }
+
+  /// Returns the availability and the downtime for a fraction of the time.
+  func availabilityWords(unavailability share: Double) -> (percentage: String, downtime: String) {
     let (amount, unit) = RequirementResult.yearlyDowntime(share)
     // A requirement shows the figure with two decimals, and a page must not have two figures.
     let downtime =

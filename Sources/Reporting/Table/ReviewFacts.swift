@@ -172,12 +172,6 @@ enum ReviewFacts {
     return ReviewGrid(kind: .times, headings: ["Event", "Time", "Depends on"], rows: rows)
   }
 
-  /// The timings that a table prints.
-  static let shownTimings: Set<Timing> = [
-    .controllerManagerTakeover, .schedulerTakeover, .etcdElection, .vipFailover, .balancerEjection,
-    .etcdEndpointFailover, .clientReconnect,
-  ]
-
   /// Returns the footnote on leader failover times for the controllers and etcd.
   static func takeover(_ assessment: Assessment) -> String {
     let leases = leaseTakeover(assessment)

@@ -28,7 +28,9 @@ struct ReviewTable {
 
   var title: String { "\(name): control plane fault tolerance" }
 
-  init(_ assessment: Assessment, of report: TableReport, name: String? = nil) {
+  /// A page that `isStored` never says that there are no findings, because `table --check` does not compare them.
+  init(_ assessment: Assessment, of report: TableReport, name: String? = nil, isStored: Bool = true)
+  {
     let review = report.reviews[assessment.cluster.name]
     // If the input is incomplete, the figures are those of a typical topology, such as 3 nodes.
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
@@ -46,7 +48,9 @@ struct ReviewTable {
     self.summary = summary
     standing = isOpen ? .open : summary.overallStanding
     scenarios = report.isDetailed ? ScenarioTable(evaluated.ofWorkingServices) : nil
-    let sentences = caveats.opening + Self.outlook(assessment, summary, review)
+    var sentences = caveats.opening + Self.outlook(assessment, summary)
+    let hasSinglePoint = summary.standing == .fatal || Headline(assessment).fatalCrash != nil
+    if !isStored, review?.isEmpty == true, !hasSinglePoint { sentences.append("No findings.") }
     qualification = sentences.joined(separator: " ")
 
     blocks += RequirementResult.grid(of: requirements, failures: failures).blocks
@@ -105,12 +109,8 @@ struct ReviewTable {
     if !facts.isEmpty { blocks.append(.facts(facts, title: title)) }
   }
 
-  /// Returns the sentences on the present state, on the topology behind the figures, and on the lack of findings.
-  private static func outlook(
-    _ assessment: Assessment, _ summary: Summary, _ review: ClusterReview?
-  )
-    -> [String]
-  {
+  /// Returns the sentences on the present state, and on the topology behind the figures.
+  private static func outlook(_ assessment: Assessment, _ summary: Summary) -> [String] {
     var sentences: [String] = []
     if let now = summary.now, now != summary.headline { sentences.append("Now: \(now).") }
 
@@ -130,9 +130,6 @@ struct ReviewTable {
       sentences.append("The figures below assume \(supposition).")
     }
     if let outcome = summary.hypothetical { sentences.append("In that case, \(outcome.text).") }
-
-    let hasSinglePoint = summary.standing == .fatal || Headline(assessment).fatalCrash != nil
-    if review?.isEmpty == true, !hasSinglePoint { sentences.append("No findings.") }
     return sentences
   }
 }

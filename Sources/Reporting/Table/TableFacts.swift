@@ -17,7 +17,7 @@ package struct TableFacts {
   static let replicas = "replicas "
 
   /// The start of a line that records the longest time in which the VIP moves after a crash.
-  private static let crashFailover = "vipFailoverAfterCrash "
+  static let crashFailover = "vipFailoverAfterCrash "
 
   /// The cluster name, then one line per fact.
   let lines: [String]

@@ -5,7 +5,7 @@ internal import FaultTolerance
 package enum TableText {
   /// The report as UTF-8.
   package static func render(_ report: TableReport, on terminal: Terminal) -> [UInt8] {
-    let tables = report.clusters.map { ReviewTable($0, of: report) }
+    let tables = report.clusters.map { ReviewTable($0, of: report, isStored: false) }
     let headlines = tables.map {
       (
         name: $0.name,

@@ -153,6 +153,9 @@ package enum Catalog {
   package static var outOfReach: RuleMetadata { LBOutOfReach.about }
   /// The rule that reports a requirement that cannot be checked.
   package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
+
+  /// The rule that reports a value that the user has yet to replace.
+  package static var placeholderLeft: RuleMetadata { PlaceholderLeft.about }
   /// The rule for the requirements that are unproven for lack of a failure-domain type or failure rates.
   package static var uncheckableRequirement: RuleMetadata { RequirementLevelUnknown.about }
 

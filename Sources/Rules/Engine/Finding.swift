@@ -1,3 +1,4 @@
+package import ClusterModel
 internal import FaultTolerance
 package import Syntax
 
@@ -25,6 +26,8 @@ package struct Finding: Sendable {
   package let causes: [Span]
   /// The subject and the extent of the fault.
   package var risk = Risk()
+  /// The components whose timings are at fault. Their failover times are no baseline for `diff`.
+  package var timedComponents: [Component] = []
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false
   /// Whether the fix gives a spec's `--etcd-servers` the members. `improve` applies it to the final

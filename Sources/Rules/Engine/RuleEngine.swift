@@ -1,4 +1,5 @@
 import ClusterModel
+internal import FaultTolerance
 package import Syntax
 
 /// Runs rules on one cluster and turns their violations into sorted findings, one per cause.
@@ -157,6 +158,18 @@ package enum RuleEngine {
       < (right.violation.span, right.about.name, right.violation.message)
   }
 
+  /// Returns the components whose timings a violation is about. The rules for invalid values and misspelled
+  /// flags do not know that theirs is one of etcd's timings.
+  private static func timedComponents(of violation: Violation, in cluster: Cluster) -> [Component] {
+    let hasUnreadableEtcdTiming = violation.failingInvocations.contains { invocation in
+      guard invocation.component == .etcd else { return false }
+
+      let timing = cluster.etcdTiming(of: invocation)
+      return timing.heartbeat.value == nil || timing.election.value == nil
+    }
+    return violation.timedComponents + (hasUnreadableEtcdTiming ? [.etcd] : [])
+  }
+
   private static func finding(
     _ entry: Entry, in cluster: Cluster, _ edits: (Fix) -> [TextEdit]
   ) -> Finding {
@@ -190,6 +203,7 @@ package enum RuleEngine {
       finding.fixRisk != nil || !violation.fixes.contains { $0.safety == .unsafe },
       "\(entry.about.name) lacks a fixRisk")
     finding.risk = violation.risk
+    finding.timedComponents = timedComponents(of: violation, in: cluster)
     finding.concernsTopology = violation.concernsTopology
     finding.listsMembersInSpec = violation.listsMembersInSpec
     finding.helpSteps = violation.helpSteps

@@ -69,6 +69,8 @@ package struct Violation: Sendable {
   package var additionalSubjects: [String] = []
   /// The subject that users see, and the extent of the fault.
   var risk = Risk()
+  /// The components whose timings are at fault.
+  var timedComponents: [Component] = []
   /// A key for the underlying mistake. A rule's violations with the same key are merged into one.
   package var cause: String?
   /// The invocations that this problem stops from starting. It requires `stopsComponent`.

@@ -26,6 +26,11 @@ final class ElectingComponent {
     }
   }
 
+  /// The component for `Violation.timedComponents`, or none for an API server, whose timings delay no takeover.
+  var timedComponents: [Component] {
+    invocation.component.electsLeader ? [invocation.component] : []
+  }
+
   /// The subject that the leader election rules share, so that one can supersede another.
   var subject: String { Self.subject(of: invocation) }
 
@@ -46,6 +51,7 @@ final class ElectingComponent {
       return .init(describe(timing), at: otherSpan)
     }
     violation.subject = subject
+    violation.timedComponents = timedComponents
 
     // If only some of the replicas share the value, name their machines.
     let machines = replicas.filter { $0.place(timings) == span }.compactMap(\.invocation.machine)

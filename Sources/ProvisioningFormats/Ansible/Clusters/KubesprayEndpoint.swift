@@ -136,21 +136,37 @@ extension KubesprayReader {
     return settings.vipRelease
   }
 
+  /// Whether `loadbalancer_apiserver` is kube-vip's address whatever its value is, or is not set at all.
+  private var isEndpointTheVIPVariable: Bool {
+    guard let balancer = clusterVariable("loadbalancer_apiserver") else { return true }
+    guard let endpoint = balancer.collection?.located("address")?.value else { return false }
+
+    let reference = endpoint.filter { !$0.isWhitespace }
+    return reference == "{{kube_vip_address}}"
+      || endpoint == clusterVariable("kube_vip_address")?.text?.value
+  }
+
   /// Reads the VIP that kube-vip holds on the control-plane nodes (roles/kubernetes/node).
   private mutating func readVirtualAddress() {
     guard flag("kube_vip_enabled", default: false),
       flag("kube_vip_controlplane_enabled", default: false),
-      let address = fact("kube_vip_address")
+      let written = clusterVariable("kube_vip_address")?.text
     else { return }
+
+    // kube-vip runs even if Ansible computes its address, but may then hold another than the endpoint.
+    let knownAddress = fact("kube_vip_address")
+    guard knownAddress != nil || isEndpointTheVIPVariable else { return }
+
     // Both modes are off by default, and kube-vip exits without one (pkg/manager/manager.go).
     let hasMode = ["kube_vip_arp_enabled", "kube_vip_bgp_enabled"].contains {
       clusterVariable($0) != nil && flag($0, default: true)
     }
     if hasMode {
-      part.addVIP(address, heldBy: .kubeVIP, at: address.span)
+      let place = knownAddress?.span ?? written.span
+      part.addVIP(knownAddress, heldBy: .kubeVIP, at: place)
       let usesBGP = flag("kube_vip_bgp_enabled", default: false)
-      let election = kubeVIPElection(at: address.span, usesBGP: usesBGP)
-      let release = kubeVIPRelease(at: address.span, usesBGP: usesBGP)
+      let election = kubeVIPElection(at: place, usesBGP: usesBGP)
+      let release = kubeVIPRelease(at: place, usesBGP: usesBGP)
       for index in part.balancers.indices {
         part.balancers[index].kubeVIP = election
         part.balancers[index].installedVIPRelease = release
@@ -160,6 +176,8 @@ extension KubesprayReader {
       }
       return
     }
+    guard let address = knownAddress else { return }
+
     let message = "kube-vip exits without `kube_vip_arp_enabled` or `kube_vip_bgp_enabled`"
     let endpoint = clusterVariable("loadbalancer_apiserver")?.collection?.located("address")
     guard

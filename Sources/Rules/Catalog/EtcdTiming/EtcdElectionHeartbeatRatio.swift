@@ -60,6 +60,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
     violation.grade = isRefused ? nil : Self.lowRatioGrade
     violation.related = process.related(besides: span)
     violation.subject = process.subject
+    violation.timedComponents = [.etcd]
     violation.failingInvocations = isRefused ? [process.invocation] : []
     let safety: Fix.Safety = isRefused ? .safe : .unsafe
 

@@ -49,6 +49,7 @@ struct EtcdElectionTimeoutRange: Rule {
       of: process.title, at: first.span)
     violation.related = process.related(besides: first.span)
     violation.subject = process.subject
+    violation.timedComponents = [.etcd]
     violation.failingInvocations = [process.invocation]
     violation.help = "set election-timeout to 10 times heartbeat-interval, between 1 and 50000 ms"
     violation.fix = fix(process)

@@ -83,9 +83,11 @@ struct EtcdElectionVsLeaderLease: Rule {
       view.file(span.file)?.path.hasSuffix("/server/db/etcd/config") != true
     else { return violations }
 
-    let programs = Set(withDefaultDeadline.map(\.invocation.component)).sorted().map(\.program)
-    let title = programs.joined(separator: " and ")
-    return violations + [violation(of: first, titled: title, at: span, timeouts, in: view)]
+    let components = Set(withDefaultDeadline.map(\.invocation.component)).sorted()
+    let title = components.map(\.program).joined(separator: " and ")
+    var shared = violation(of: first, titled: title, at: span, timeouts, in: view)
+    shared.timedComponents = components
+    return violations + [shared]
   }
 
   /// Returns the stalls of etcd that outlast a component's renew deadline.
@@ -122,6 +124,7 @@ struct EtcdElectionVsLeaderLease: Rule {
       timeouts.addCause(to: &violation)
     }
     violation.subject = elector.subject
+    violation.timedComponents = elector.timedComponents
 
     // A shorter election does nothing for a dead member.
     let shorterElection = includesDeadMember ? nil : timeouts.fix(renewDeadline: deadline)

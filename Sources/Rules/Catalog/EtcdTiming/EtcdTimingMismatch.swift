@@ -70,6 +70,7 @@ struct EtcdTimingMismatch: Rule {
       guard let place = value.span, place != span else { return nil }
       return .init("\(title) \(value.milliseconds) ms on \(value.name)", at: place)
     }
+    violation.timedComponents = [.etcd]
     violation.help = "set the same heartbeat-interval and election-timeout on all members"
     violation.fix = fix(heartbeats, elections, processes)
     return [violation]

@@ -64,6 +64,7 @@ struct LeaderElectDurationsDiffer: Rule {
         + "\(drift.usual.name), so failover time depends on the leader",
       of: electors[0].invocation.component.program, at: drift.span)
     violation.related = drift.related { "lease duration \($0)" }
+    violation.timedComponents = [electors[0].invocation.component]
     violation.help = "set the same --\(Self.flag) on all replicas"
     violation.fix = fix(replicas.map { view.election(of: $0.invocation) })
     return violation

@@ -58,6 +58,7 @@ struct LeaderElectFractionalLease: Rule {
     violation.label = "not a whole number of seconds"
     violation.grade = isRefused ? Self.refused : nil
     violation.subject = elector.subject
+    violation.timedComponents = elector.timedComponents
     violation.failingInvocations = isRefused ? [elector.invocation] : []
     elector.setFix(&violation, for: .fractionalLease, safety: isRefused ? .safe : .unsafe)
     return violation

@@ -4,7 +4,7 @@ internal import Reporting
 internal import Syntax
 
 /// The regressions of a cluster whose fault tolerance is unknown, and which therefore has no figures.
-extension Comparison {
+extension FigureChanges {
   /// Adds the fact that a machine or a failure domain has become a single point of failure, whatever is
   /// unknown. A change that only supplies a fact, and so reveals an old weakness, adds none.
   static func addingCertainLosses(

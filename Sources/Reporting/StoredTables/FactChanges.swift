@@ -2,12 +2,15 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The differences between a table's recorded facts and the current ones, such as `zone: 1 → 0`.
+/// The differences between a table's recorded facts and the current ones, as far as the table shows them.
 struct FactChanges {
   /// Identifies one figure of a service, or of the cluster if `service` is `nil`.
   private struct Key: Hashable {
     let subject: String
     let service: Service?
+
+    var timing: Timing? { service == nil ? Timing(rawValue: subject) : nil }
+    var isTime: Bool { timing != nil || subject + " " == TableFacts.crashFailover }
   }
 
   private typealias Figure = (key: Key, value: String)
@@ -21,11 +24,10 @@ struct FactChanges {
   /// Whether a recorded fact no longer holds, as opposed to new facts having been added.
   let isStale: Bool
 
-  /// Compares two lists of `TableFacts` lines, of which `old` has the given layout. `showsAllTimings` is true
-  /// for JSON reports; Markdown and HTML tables record timings that they do not display.
-  init(from old: [String], in layout: TableLayout, to new: [String], showsAllTimings: Bool) {
+  /// Compares two lists of `TableFacts` lines, of which `old` has the given layout.
+  init(from old: [String], in layout: TableLayout, to new: [String], shown: ShownFacts) {
     let (oldFigures, newFigures) = Self.withSharedReplicaCounts(
-      old: Self.figures(old), new: Self.figures(new), in: layout)
+      old: Self.figures(old, shown), new: Self.figures(new, shown), in: layout)
     let oldValues = Dictionary(oldFigures, uniquingKeysWith: { first, _ in first })
     let newValues = Dictionary(newFigures, uniquingKeysWith: { first, _ in first })
     let keys = (oldFigures + newFigures).map(\.key)
@@ -35,9 +37,11 @@ struct FactChanges {
       $0.subject.hasPrefix(Self.unknownPrefix) && newValues[$0] == nil
     }
     isStale = keys.contains { key in
-      if key.service == nil, let timing = Timing(rawValue: key.subject) {
-        let isShown = showsAllTimings || ReviewFacts.shownTimings.contains(timing)
-        return isShown && !Self.range(oldValues[key], contains: newValues[key])
+      if key.isTime {
+        // A table that stated no range cannot be wrong about it.
+        guard let stated = oldValues[key] else { return false }
+        let ranges = [stated, newValues[key] ?? ""].compactMap { shown.range($0, of: key.timing) }
+        return ranges.count < 2 || ranges[1].clamped(to: ranges[0]) != ranges[1]
       }
       // A table makes no claim about a service that was added in a later release.
       guard recordedServices.contains(key.service) else { return false }
@@ -53,7 +57,7 @@ struct FactChanges {
 
     var changes: [(change: Change, service: Service?)] = []
     for key in keys {
-      guard let text = Self.text(key.subject, old: oldValues[key], new: newValues[key]) else {
+      guard let text = Self.text(for: key, old: oldValues[key], new: newValues[key], shown) else {
         continue
       }
       changes.append((Change(subject: key.subject, text: text), key.service))
@@ -95,10 +99,15 @@ struct FactChanges {
 
   private static let stoppedByPrefix = "stopped by "
   private static let unknownPrefix = "unknown "
+  private static let unavailability = "unavailability"
 
-  /// Parses the lines after the first, which only names the cluster.
-  private static func figures(_ lines: [String]) -> [Figure] {
-    lines.dropFirst().flatMap { figures(inLine: $0) }
+  /// Parses the lines after the first, which only names the cluster, and keeps the figures that are shown.
+  private static func figures(_ lines: [String], _ shown: ShownFacts) -> [Figure] {
+    lines.dropFirst().flatMap { figures(inLine: $0) }.compactMap { key, value in
+      if let timing = key.timing, !shown.shows(timing) { return nil }
+      guard key.subject == unavailability else { return (key, value) }
+      return shown.availability(value, of: key.service).map { (key, $0) }
+    }
   }
 
   /// Parses one line. Its first word determines its form.
@@ -167,35 +176,52 @@ struct FactChanges {
     return !confirmsUpperBound
   }
 
-  /// Returns whether a stated range of seconds, such as `13.0 to 23.8`, covers the current one.
-  private static func range(_ old: String?, contains new: String?) -> Bool {
-    // A table that stated no range cannot be wrong about it.
-    guard let old else { return true }
-    let bounds = [old, new ?? ""].flatMap { $0.split(separator: " to ").compactMap { Double($0) } }
-    guard bounds.count == 4 else { return false }
-
-    let stated = (earliest: bounds[0], latest: bounds[1])
-    let current = (earliest: bounds[2], latest: bounds[3])
-    return stated.earliest <= current.earliest && current.latest <= stated.latest
-  }
-
-  /// Returns a description such as `zone: 1 → 0` or `now stopped by zone:a`, or `nil` if nothing
-  /// changed. A `nil` value means that the fact is absent. An empty `subject` is the status of a
-  /// service.
-  private static func text(_ subject: String, old: String?, new: String?) -> String? {
+  /// Returns a description such as `zones that can be lost: 1 → 0`, or `nil` if the table would read the same.
+  /// A `nil` value means that the fact is absent. An empty subject is the status of a service.
+  private static func text(for key: Key, old: String?, new: String?, _ shown: ShownFacts) -> String?
+  {
     guard old != new else { return nil }
-    if subject.hasPrefix(unknownPrefix) {
-      return (new == nil ? "now known: " : "now unknown: ") + subject.dropFirst(unknownPrefix.count)
+    let subject = key.subject
+    func rest(after prefix: String) -> String? {
+      subject.hasPrefix(prefix) ? String(subject.dropFirst(prefix.count)) : nil
     }
-    if subject.hasPrefix(stoppedByPrefix) { return (new == nil ? "no longer " : "now ") + subject }
-    if old == nil, Timing(rawValue: subject) != nil { return "now known: \(subject) \(new ?? "")" }
-    if subject.hasPrefix(TableFacts.requirement) {
-      return "\(subject): \(old ?? "not listed") → \(new ?? "removed")"
+    func change(absent: String) -> String {
+      transition(from: old.map(ShownFacts.value) ?? absent, to: new.map(ShownFacts.value) ?? absent)
     }
 
+    if key.isTime {
+      let times = [old, new].map { recorded in
+        recorded.flatMap { shown.range($0, of: key.timing) }.map(ShownFacts.text) ?? "unknown"
+      }
+      let title = ShownFacts.title(of: key.timing)
+      return times[0] == times[1] ? nil : "\(title): \(times[0]) → \(times[1])"
+    }
+    if let fact = rest(after: unknownPrefix) {
+      return (new == nil ? "now known: " : "now unknown: ") + fact
+    }
+    if let label = rest(after: stoppedByPrefix) {
+      let type = FailureClass(String(label.prefix { $0 != ":" }))
+      let name = label.drop { $0 != ":" }.dropFirst()
+      return
+        "\(Words.noun(of: type)) \(name) is \(new == nil ? "no longer" : "now") a single point of failure"
+    }
+    if let id = rest(after: TableFacts.requirement) {
+      return "\(shown.requirement(id)): \(change(absent: "not listed"))"
+    }
+    if let type = rest(after: TableFacts.replicas) {
+      return "\(Words.plural(of: FailureClass(type))): \(change(absent: "none"))"
+    }
+
+    switch subject {
+    case "": return "status: \(change(absent: "unknown"))"
+    case unavailability: return "availability: \(change(absent: "unknown"))"
+    case "etcd": return "etcd topology: \(change(absent: "unknown"))"
+    case "etcd voters": return "etcd voting members: \(change(absent: "unknown"))"
+    case _ where key.service == nil: return "\(subject): \(change(absent: "unknown"))"
     // A component type that cannot cause an outage has no recorded figure.
-    let change = transition(from: old ?? "any", to: new ?? "any")
-    return subject.isEmpty ? change : "\(subject): \(change)"
+    default:
+      return "\(Words.plural(of: FailureClass(subject))) that can be lost: \(change(absent: "any"))"
+    }
   }
 
   /// Joins two figures with an arrow, and omits an unchanged total: `1 of 3` and `0 of 3` give `1 → 0`.

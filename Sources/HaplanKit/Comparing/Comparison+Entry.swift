@@ -1,0 +1,245 @@
+internal import ClusterAssembly
+internal import ClusterModel
+internal import FaultTolerance
+internal import Reporting
+internal import Rules
+internal import Settings
+internal import Syntax
+
+/// Applies the contract of `diff` to one cluster. It fails if:
+///
+/// - something that both revisions describe gets worse;
+/// - an error or warning is new or gets worse;
+/// - haplan can see less than before;
+/// - a requirement or profile is relaxed.
+extension Comparison {
+  func entry(named name: String, from before: Cluster?, to after: Cluster?) -> DiffReport.Entry {
+    let old = before.map { ClusterFigures(base.assessment(of: $0)) }
+    let new = after.map { ClusterFigures(head.assessment(of: $0)) }
+    let acceptance = Acceptance(base: base, before, head: head, after)
+    var findings = FindingChanges(
+      base: base, baseName: before?.name, head: head, headName: after?.name, acceptance: acceptance)
+
+    var facts: [DiffReport.Fact] = []
+    var notices: [String] = []
+    if let before, let after, let old, let new {
+      let figures = FigureChanges(
+        from: old.described, to: new.described, repairedTimings: findings.repairedTimings)
+
+      facts = figures.facts + otherLosses(from: before, to: after, besides: figures.facts)
+      facts += lossesOfEvidence(from: old, to: new, sharedHead: figures.sharedHead)
+      facts += relaxedPolicy(from: before, to: after)
+
+      if !facts.contains(where: { $0.direction == .worse }) {
+        findings.reveal(
+          HiddenFindings(
+            before: before, in: base, after: new.described, hasOtherFigures: !facts.isEmpty))
+      }
+      if !after.listsNodesOnlyAsBackends { facts = facts.excusingSpares }
+
+      facts += neutralChanges(from: before, to: after)
+      notices = Self.notices(from: before, to: after, newlyStated: figures.newlyStated)
+    } else if let before {
+      facts = lossesOfRemoved(before)
+    }
+
+    let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
+    let isSame =
+      facts.isEmpty && !isSummaryChanged && findings.new.allSatisfy { $0.severity < .warning }
+    let change: DiffReport.Entry.Change =
+      switch (before, after) {
+      case (nil, _): .added
+      case (_, nil): .removed
+      default: isSame ? .same : .changed
+      }
+
+    let accepted = findings.accepted.map(\.finding)
+    let reasons =
+      findings.accepted.map { $0.expiry == nil ? $0.reason : $0.terms } + acceptance.generalReasons
+    var entry = DiffReport.Entry(
+      name: name, change: change, before: old?.summary, after: new?.summary,
+      isSummaryChanged: isSummaryChanged, facts: acceptance.marking(facts, findings: accepted),
+      newFindings: findings.new, gone: findings.gone, suppressed: accepted.map(head.located),
+      reasons: reasons.filter { !$0.isEmpty }.uniqued)
+    entry.revealed = findings.revealed
+    entry.notices = notices
+    entry.hasUnreplacedValue = after?.stated.marks.contains { $0.madeUpValue != nil } ?? false
+    entry.acceptance = head.acceptance(of: findings.new, in: after)
+
+    let ifAllAreSuppressed = acceptance.marking(
+      facts, findings: accepted + findings.new.map(\.finding))
+    entry.hasUnexplainedRegression = ifAllAreSuppressed.contains(where: \.isRegression)
+    return entry
+  }
+
+  // MARK: Losses that the figures miss
+
+  private func otherLosses(
+    from before: Cluster, to after: Cluster, besides known: [DiffReport.Fact]
+  )
+    -> [DiffReport.Fact]
+  {
+    KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
+      + removedHolder(before, after) + Self.lossesOnceStarted(before, after, besides: known)
+  }
+
+  /// Returns the other figures that get worse in a cluster whose components do not start. Its services
+  /// are down, so that one fault would hide every later loss.
+  private static func lossesOnceStarted(
+    _ before: Cluster, _ after: Cluster, besides known: [DiffReport.Fact]
+  ) -> [DiffReport.Fact] {
+    guard let old = Assessment(before).onceStarted else { return [] }
+
+    let new = Assessment(after)
+    return FigureChanges(from: old, to: new.onceStarted ?? new).regressions.filter { fact in
+      let isKnown = known.contains { $0.direction == .worse && $0.isSameFigure(as: fact) }
+      return fact.metric == .tolerance && !isKnown
+    }
+  }
+
+  /// Returns a fact for each kind of machine that the files have lost, if the cluster's declaration
+  /// or its list of hosts keeps the figures from showing that.
+  private static func hiddenRemovals(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    let old = before.stated.declaration
+    let new = after.stated.declaration
+    func fact(_ metric: DiffReport.Metric, _ noun: String, from: Int?, to: Int?, declared: Int?)
+      -> DiffReport.Fact?
+    {
+      guard let from, let to, let declared, to < min(from, declared) else { return nil }
+      return .init(
+        metric, subject: noun, before: .init("\(from)"), after: .init("\(to)"),
+        direction: .worse)
+    }
+    return [
+      fact(
+        .nodesFound, "control-plane nodes in the files",
+        from: old?.nodesInFiles ?? before.controlPlaneNodes.count, to: new?.nodesInFiles,
+        declared: new?.machines?.value.zones.count),
+      fact(
+        .nodesFound, "control-plane machines in Terraform", from: before.stated.provisionedNodes,
+        to: after.stated.provisionedNodes, declared: after.controlPlaneNodes.count),
+      fact(
+        .balancersFound, "load balancers in the files", from: old?.balancersInFiles,
+        to: new?.balancersInFiles, declared: new?.balancers?.value.count),
+    ].compactMap(\.self)
+  }
+
+  /// Returns a fact if the line that seemed to define the holder of the API's address is gone. It is a regression
+  /// only if the cluster is known to use that address.
+  private func removedHolder(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    var old = EndpointHolders(files: base.reading.files, clusters: base.reading.models)
+    var new = EndpointHolders(files: head.reading.files, clusters: head.reading.models)
+    guard let holder = old.holder(of: before), new.holder(of: after) == nil,
+      after.balancers.count <= before.balancers.count
+    else { return [] }
+
+    let used = (after.balancers.compactMap(\.vip) + [after.endpoint].compactMap(\.self)).map {
+      HostName.addressKey($0.value)
+    }
+    return [
+      .init(
+        .balancersFound, subject: "likely definition of VIP \(holder.address)",
+        before: .init(PathName.base(holder.place)), after: .init("none"),
+        direction: used.contains(holder.address) ? .worse : .changed)
+    ]
+  }
+
+  // MARK: Policy
+
+  private func relaxedPolicy(from before: Cluster, to after: Cluster) -> [DiffReport.Fact] {
+    // A running cluster cannot state requirements, so it is held to those of the design.
+    if after.isObserved, !before.isObserved {
+      let held = after.requiring(
+        [before.stated.requirements].compactMap(\.self), profile: after.stated.selectedProfile)
+      return RequirementChanges.facts(ofDesign: Assessment(before), running: Assessment(held))
+    }
+    return RequirementChanges.facts(from: before.stated.requirements, to: after.stated.requirements)
+      + RequirementChanges.facts(
+        fromProfile: base.settings.chosenProfile(of: before), to: head.settings.profile(of: after))
+  }
+
+  // MARK: Changes that never fail
+
+  private func neutralChanges(from before: Cluster, to after: Cluster) -> [DiffReport.Fact] {
+    Self.unreadChanges(before, after)
+      + EnforcedRules(for: after, in: head).relaxations(since: EnforcedRules(for: before, in: base))
+  }
+
+  /// Returns a fact for each unread key that could change the verdict, and whose value has changed.
+  private static func unreadChanges(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    let old = before.stated.unreadKeys.filter { $0.concern != nil }
+    return after.stated.unreadKeys.compactMap { name, concern in
+      guard let to = concern?.value,
+        let from = old.first(where: { $0.name.value == name.value })?.concern?.value, from != to
+      else { return nil }
+      // Anything but a short number or duration may be a secret.
+      let isShown = [from, to].allSatisfy { $0.count < 6 && $0.first?.isNumber == true }
+      return .init(
+        .unreadKey, subject: "`\(name.value)` (not read)",
+        before: .init(isShown ? from : "old value"),
+        after: .init(isShown ? to : "new value"), direction: .changed)
+    }
+  }
+
+  private static func notices(from before: Cluster, to after: Cluster, newlyStated: [OptionalFact])
+    -> [String]
+  {
+    var notices: [String] = []
+    if !newlyStated.isEmpty {
+      notices.append(
+        "this change states \(Words.listed(newlyStated.map(\.noun))) for the first time, so the figures "
+          + "that drop as a result are not regressions")
+    }
+
+    let starting = after.membersStartingAsNew(addedSince: before)
+    if !starting.isEmpty {
+      notices.append(
+        "etcd \(Words.noun("member", for: starting.count)) \(Words.few(starting)) would start with "
+          + "--initial-cluster-state=new, and would not join a running cluster. Add one member at a time with "
+          + "`etcdctl member add`, and start it with the state `existing`; `haplan migrate` prints the steps"
+      )
+    }
+    return notices
+  }
+}
+
+extension Cluster {
+  /// Whether the backends of the load balancers are the only list of nodes, so that dropping one drops a node.
+  var listsNodesOnlyAsBackends: Bool {
+    let backends = balancers.flatMap(\.listedBackends).map(\.fact.entry)
+    return !backends.isEmpty
+      && controlPlaneNodes.allSatisfy { node in backends.contains(where: node.span.overlaps) }
+  }
+
+  /// Returns the names of the members that are added to an existing etcd, but are configured to bootstrap one.
+  fileprivate func membersStartingAsNew(addedSince earlier: Cluster) -> [String] {
+    func existed(_ member: Member) -> Bool {
+      let peerURLs = member.peerURLs.map(\.value)
+      return earlier.etcd.members.contains {
+        $0.name == member.name || $0.peerURLs.contains { peerURLs.contains($0.value) }
+      }
+    }
+    // Without a complete earlier list, or a member that stays, nothing shows that a running etcd grows.
+    let wasListed =
+      earlier.etcd.isComplete || earlier.invocations(of: .etcd).contains(where: \.hasNoPeers)
+    guard wasListed, etcd.members.contains(where: existed) else { return [] }
+
+    return etcd.members.filter { member in
+      let names = [member.name, machine(ofMember: member.name), nil]
+      let own = names.firstResult { name in invocations(of: .etcd).first { $0.machine == name } }
+      return !existed(member) && own?.bootstrapsCluster(in: self) == true
+    }.map(\.name)
+  }
+}
+
+extension Invocation {
+  /// Returns whether the user's own flags make an etcd member start as part of a new cluster. An installer
+  /// adds its members itself.
+  fileprivate func bootstrapsCluster(in cluster: Cluster) -> Bool {
+    guard let list = flag("initial-cluster"), cluster.flagSets[list.flagSet].style != .derived
+    else {
+      return false
+    }
+    return flag("initial-cluster-state").map { $0.flag.text == "new" } ?? true
+  }
+}
