@@ -31,22 +31,24 @@ package struct ShortestTakeover: Sendable, Equatable {
       + causes.joined(separator: ", and because ")
   }
 
-  /// Returns the changes that allow a shorter limit as an imperative, or `nil` if there are none.
+  /// Returns the changes that each allow a shorter limit as an imperative, or `nil` if there are none.
   package func wayOut(for assessment: Assessment) -> String? {
     let cluster = assessment.cluster
     if let step = guesses.firstResult({ EvidenceGap($0, in: cluster)?.step }) { return step }
 
     var steps = obstacles.compactMap { Self.step(shortening: $0, in: cluster) }
     if loadBalancerWait > 0 { steps.insert(Self.stepForLoadBalancer(in: assessment), at: 0) }
-    return steps.isEmpty ? nil : steps.joined(separator: ", and ")
+    return steps.isEmpty ? nil : steps.joined(separator: ", or ")
   }
 
   private static func stepForLoadBalancer(in assessment: Assessment) -> String {
     if assessment.balancersKeepingConnections.contains(where: { $0.format == .haproxy }) {
       return "set `on-marked-down shutdown-sessions` in HAProxy"
     }
-    return "connect the controller manager and the scheduler to their own API server, as kubeadm "
-      + "does, and kubespray since 2.31"
+
+    let step = "connect the controller manager and the scheduler to their own API server"
+    guard assessment.cluster.managingTool == .kubespray else { return "\(step) (`connectsTo: local`)" }
+    return "\(step), as kubespray does since 2.31"
   }
 
   private static func step(shortening stall: Stall, in cluster: Cluster) -> String? {

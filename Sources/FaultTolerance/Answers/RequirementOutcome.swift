@@ -247,6 +247,14 @@ extension Assessment {
       if !model.hasUnknownWait || seconds > limitSeconds { latest[component] = seconds }
     }
 
+    // Timings that client-go rejects give no time, but no repair of them beats the shortest possible one.
+    let refused = Component.electing.filter { replicaTimings(of: $0)?.contains(where: \.isRefused) == true }
+    if !refused.isEmpty, case .impossible(let shortest) = model.leaseChoice(within: limit.value),
+      shortest.guesses.isEmpty
+    {
+      for component in refused { latest[component] = Double(shortest.limit) / 1e9 }
+    }
+
     // One slow component breaks the requirement, but meeting it needs the times of all components.
     let status: RequirementOutcome.Status =
       if latest.values.contains(where: { $0 > limitSeconds }) {

@@ -41,12 +41,17 @@ package struct FailoverModel {
     return (guessesPath ? [.currentKubespray] : []) + (guessesLists ? [.oneListedMember] : [])
   }
 
-  /// The model if every guess is wrong. A limit is met, and timings are safe, only if they are here too.
+  /// Whether the API servers list one member now, and several once their faulty lists are fixed.
+  package var awaitsLongerLists: Bool {
+    !listsSeveralMembers && cluster.etcd.voters.count > 1 && !cluster.faultyEtcdLists.isEmpty
+  }
+
+  /// The model if every guess is wrong and every list is fixed. Timings are safe only if they are here too.
   var worstCase: FailoverModel {
     var model = self
     let guesses = guesses
     if guesses.contains(.currentKubespray) { model.componentsUsingEndpoint = Component.electing }
-    if guesses.contains(.oneListedMember) { model.listsSeveralMembers = true }
+    if guesses.contains(.oneListedMember) || awaitsLongerLists { model.listsSeveralMembers = true }
     return model
   }
 
@@ -101,16 +106,18 @@ package struct FailoverModel {
   /// If that member was etcd's leader, one more request hangs after the dead member is dropped: until
   /// half the renew deadline has passed, or for 5 s and two election timeouts (etcd's `ReqTimeout`).
   package var memberLossMayRestartLeaders: Bool {
+    let replicas = Component.electing.flatMap { assessment.replicaTimings(of: $0) ?? [.standard] }
+    return replicas.contains(where: memberLossMayRestartLeader)
+  }
+
+  /// Returns whether the loss of a listed etcd member can restart a leader that has these timings.
+  package func memberLossMayRestartLeader(with timings: LeaseTimings) -> Bool {
     guard listsSeveralMembers else { return false }
 
     let timeout = elections?.map(\.timeoutMilliseconds).max() ?? EtcdTiming.maximumElectionTimeout
     let forwardedWrite = 5 + 2 * Double(timeout) / 1000
-    let replicas = Component.electing.flatMap { assessment.replicaTimings(of: $0) ?? [.standard] }
-
-    return replicas.contains { timings in
-      let deadline = Double(timings.renewDeadline) / Double(LeaseTimings.second)
-      return deadline <= Double(Stall.deadMemberSeconds) + min(deadline / 2, forwardedWrite)
-    }
+    let deadline = Double(timings.renewDeadline) / Double(LeaseTimings.second)
+    return deadline <= Double(Stall.deadMemberSeconds) + min(deadline / 2, forwardedWrite)
   }
 }
 

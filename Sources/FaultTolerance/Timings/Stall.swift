@@ -18,6 +18,11 @@ package enum Stall: Sendable, Hashable {
   /// timeout into TCP_USER_TIMEOUT, and no flag changes it (apiserver storagebackend/factory/etcd3.go).
   package static let deadMemberSeconds: Int64 = 10
 
+  /// The risk that remains with a renew deadline that outlasts only the dead member, as a clause.
+  package static let restartAfterLeaderLoss =
+    "the controller manager and the scheduler may still restart if etcd's leader loses power, as they "
+    + "may with the default timings"
+
   /// The shortest renew deadline in whole seconds that haplan chooses for this stall.
   var safeRenewSeconds: Int64 {
     func roundedUp(milliseconds: Int64) -> Int64 { milliseconds.saturatingAdd(999) / 1000 }

@@ -38,7 +38,10 @@ extension Comparison {
       if !after.listsNodesOnlyAsBackends { facts = facts.excusingSpares }
 
       facts += neutralChanges(from: before, to: after)
-      notices = Self.notices(from: before, to: after, newlyStated: figures.newlyStated)
+
+      // Beside a regression, a note that excuses other figures would read as if it excused that one.
+      let isWorse = facts.contains { $0.direction == .worse }
+      notices = Self.notices(from: before, to: after, newlyStated: isWorse ? [] : figures.newlyStated)
     } else if let before {
       facts = lossesOfRemoved(before)
     }

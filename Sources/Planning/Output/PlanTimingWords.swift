@@ -21,7 +21,8 @@ extension PlanTimings {
   /// The prices of the changes, each as a clause.
   var tradeOffs: [String] {
     let restart = leases?.shortensRenewDeadline == true ? tool?.effectOfLostLease : nil
-    return [leases?.tradeOff, restart, etcdTradeOff].compactMap(\.self)
+    let leaderLoss = mayRestartWithEtcdLeader ? Stall.restartAfterLeaderLoss : nil
+    return [leases?.tradeOff, restart, leaderLoss, etcdTradeOff].compactMap(\.self)
   }
 
   private var etcdTradeOff: String? {

@@ -18,6 +18,8 @@ struct PlanTimings: Sendable {
   var replacedElectionTimeout: Int64?
   /// The tool that runs the components, if it is known.
   var tool: ManagingTool?
+  /// Whether the loss of etcd's leader can still restart a leader that has the new timings.
+  var mayRestartWithEtcdLeader = false
 }
 
 extension PlanEvaluation {
@@ -41,6 +43,8 @@ extension PlanEvaluation {
     request.retiming.leases = .init(
       timings: timings, components: components, replaced: replaced)
     request.retiming.tool = evaluation.assessment.cluster.managingTool
+    request.retiming.mayRestartWithEtcdLeader =
+      evaluation.assessment.failover.memberLossMayRestartLeader(with: timings)
     return PlanEvaluation(placement, request)
   }
 

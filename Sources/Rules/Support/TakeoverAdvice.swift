@@ -21,11 +21,14 @@ struct TakeoverAdvice {
     case .keep, .unknown: violation.help = Self.unresolvedEtcdHelp
     case .impossible(let shortest):
       violation.notes.append(shortest.reason)
+      if view.failover.awaitsLongerLists {
+        violation.notes.append("this assumes that --etcd-servers is corrected to list every member")
+      }
       violation.help = help(for: shortest)
     case .set(let timings, _):
       let title = Remedy.retime(slow, timings).text
       violation.help = title
-      violation.notes += unseenComponentNotes + restartNotes(for: timings)
+      violation.notes += unseenComponentNotes + tradeOffs(of: timings)
       if let changes = changes(setting: timings) {
         violation.setFix(title, safety: .unsafe, changes)
       }
@@ -44,13 +47,22 @@ struct TakeoverAdvice {
     }
   }
 
-  /// Returns a note on the price of a shorter renew deadline, if a lost lease restarts more than its component.
-  private func restartNotes(for timings: LeaseTimings) -> [String] {
-    let isShorter = electors.contains {
+  /// Returns a note on each price of new timings that the finding does not make obvious.
+  private func tradeOffs(of timings: LeaseTimings) -> [String] {
+    var notes: [String] = []
+    let shortensDeadline = electors.contains {
       ($0.election.renewDeadline.value ?? 0) > timings.renewDeadline
     }
-    guard isShorter, let effect = view.cluster.managingTool?.effectOfLostLease else { return [] }
-    return [effect]
+    if shortensDeadline, let effect = view.cluster.managingTool?.effectOfLostLease {
+      notes.append(effect)
+    }
+
+    if timings.retryPeriod < LeaseTimings.second {
+      notes.append(
+        "each leader then writes its lease every \(GoDuration.format(timings.retryPeriod)) (default: 2s)")
+    }
+    if view.failover.memberLossMayRestartLeader(with: timings) { notes.append(Stall.restartAfterLeaderLoss) }
+    return notes
   }
 
   private func addCauses(to violation: inout Violation, given choice: LeaseChoice) {

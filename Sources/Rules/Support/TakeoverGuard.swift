@@ -22,10 +22,11 @@ extension ClusterView {
     result.fixes = zip(violation.fixes, times).filter { $1 == nil }.map(\.0)
     guard result.fixes.isEmpty else { return result }
 
-    let tenths = Int((quickest * 10).rounded(.up))
+    let seconds = Int((quickest * 10).rounded(.up)).decimals(per: 10)
     result.notes.append(
-      "this is not fixed automatically, because a takeover could then take \(tenths.decimals(per: 10)) s, "
+      "this is not fixed automatically, because a takeover could then take \(seconds) s, "
         + "and the limit is \(GoDuration.format(limit))")
+    result.help = result.help.map { "raise the limit to \(seconds)s, and then \($0)" }
     return result
   }
 
