@@ -15,6 +15,8 @@ extension Shape {
     case .k3s, .k3sFlow, .rke, .k0sctl, .kubesprayFields, .kubekey:
       return fault.rule == "etcd-client-cert-incomplete"
         || adds && fault.rule == "etcd-election-heartbeat-ratio"
+    // So does RKE2's election timeout.
+    case .capiRKE2: return adds && fault.rule == "etcd-election-heartbeat-ratio"
     default: return false
     }
   }

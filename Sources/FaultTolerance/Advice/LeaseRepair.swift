@@ -58,7 +58,7 @@ struct LeaseRepair {
       case .fewAttempts: [withFiveAttempts(current)]
       case .stall: [outlastingStalls(current)]
       }
-    return corrections.compactMap { $0.flatMap(withSafeDeadline) }.filter { !$0.isRefused }
+    return corrections.compactMap { $0.flatMap(withSafeDeadline).flatMap(acceptedByClientGo) }
   }
 
   /// Returns whether a stall outlasts the renew deadline of these timings.
@@ -154,6 +154,16 @@ struct LeaseRepair {
     guard isDeadlineChosen, isStalled(corrected) else { return corrected }
 
     return outlastingStalls(corrected)
+  }
+
+  /// Corrects the other ratio too if client-go would still reject the timings, as with 3s for all three.
+  private func acceptedByClientGo(_ corrected: LeaseTimings) -> LeaseTimings? {
+    guard corrected.isRefused else { return corrected }
+
+    let isRetryTooLong = LeaseTimings.isTooShort(
+      renewDeadline: corrected.renewDeadline, forRetryPeriod: corrected.retryPeriod)
+    let retimed = isRetryTooLong ? withFiveAttempts(corrected) : corrected
+    return retimed.flatMap(withRoomInLease).flatMap { $0.isRefused ? nil : $0 }
   }
 
   // MARK: Ratios

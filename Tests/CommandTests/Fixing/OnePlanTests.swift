@@ -121,8 +121,8 @@ import Testing
         + "controller_manager: {lease: 10s, renew_deadline: 15s}\n")
     let changes = try run("check", "--fix", "--unsafe-fixes", "c.yaml").stderr
     let leases = changes.matches(of: /lease.duration to (\d+s).* for kube-controller-manager/)
-    #expect(leases.map(\.1) == ["60s"], "\(changes)")
-    #expect(try directory.read("c.yaml").contains("lease: 60s"))
+    #expect(leases.map(\.1) == ["17s"], "\(changes)")
+    #expect(try directory.read("c.yaml").contains("lease: 17s"))
   }
 
   @Test func `a value that is invalid and then too short is listed once`() throws {

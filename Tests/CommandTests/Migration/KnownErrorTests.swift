@@ -22,7 +22,7 @@ import Testing
     ),
     (
       "$ journalctl -n 1\nk3s[7]: leaderelection lost\n", "a component has lost its lease",
-      "endpoint status"
+      "explain timings"
     ),
     (
       "$ kubectl get pods\nUnable to connect to the server: tls: failed to verify certificate: "
@@ -48,7 +48,7 @@ import Testing
     let drain = try ManagingToolLawTests.run(
       ["can-drain", "n1", "paste.txt"], ["paste.txt": Self.nodes + error])
     #expect(!drain.words.hasPrefix("yes"), "\(drain.words)")
-    #expect(try words("improve", Self.nodes + error).contains("First run `"))
+    #expect(try words("improve", Self.nodes + error).contains(/First (run `|check etcd)/))
     let alone = try words("check", error)
     #expect(
       alone.contains("this error means that \(meaning)") && !alone.contains("start from these"))

@@ -39,7 +39,13 @@ import Testing
   /// The files must form one cluster with the same figures as the plan's spec.
   @Test func `the directory reads back as the plan`() throws {
     for plan in try EmittedPlan.all.get() {
-      let planned = try Haplan.run(["table", "-", "-o", "json"], text: plan.spec).clusters()
+      // kubespray up to 2.30 connects the controllers through the load balancer.
+      let usesEndpoint = try plan.text("cluster.yaml").contains("connectsTo: endpoint")
+      let paths = ["controllerManager", "scheduler"].map { "\n    \($0): {connectsTo: endpoint}" }
+        .joined()
+      let spec = plan.spec.replacing("\n  etcd:", with: (usesEndpoint ? paths : "") + "\n  etcd:")
+
+      let planned = try Haplan.run(["table", "-", "-o", "json"], text: spec).clusters()
       let read = try Haplan.run(["table", plan.directory.path, "-o", "json"]).clusters()
       #expect(planned.count == 1 && read.count == 1, "\(plan)")
       for key in ["name", "etcd", "services"] {

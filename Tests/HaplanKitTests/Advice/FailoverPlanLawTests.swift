@@ -19,7 +19,7 @@ import Testing
   }
 
   /// These lie on both sides of the shortest limit, and of those that etcd's and k3s's defaults meet.
-  static let limits: [Int64] = [10, 1, 7, 8, 9, 15, 23, 24, 33, 34, 120]
+  static let limits: [Int64] = [10, 1, 7, 8, 9, 15, 23, 24, 29, 30, 33, 34, 120]
 
   private func plan(_ setup: Setup, seconds: Int64, from existing: Cluster? = nil) -> Plan {
     var request = existing.map { ClusterPlanRequest.request(for: $0) } ?? PlanRequest(name: "lab")
@@ -51,9 +51,11 @@ import Testing
   func `the generated files meet the limit without the spec`(setup: Setup, seconds: Int64) throws {
     let plan = plan(setup, seconds: seconds)
     // An election of 1.9 s and a lease of 5 s leave 1.1 s for two polls.
-    #expect(plan.isFeasible == (seconds >= 8))
+    // With external etcd, the renew deadline and the standby each wait 10 s for a dead member.
+    let shortest: Int64 = setup.layout == .stacked ? 8 : 30
+    #expect(plan.isFeasible == (seconds >= shortest))
     guard plan.isFeasible else {
-      #expect(plan.reason?.contains("8s") == true && !plan.meetsEveryRequirement)
+      #expect(plan.reason?.contains("\(shortest)s") == true && !plan.meetsEveryRequirement)
       return
     }
 
