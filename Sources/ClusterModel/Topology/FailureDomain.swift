@@ -45,3 +45,10 @@ extension FailureDomain {
     )
   }
 }
+
+extension [FailureDomain] {
+  /// Returns whether both lists have a failure-domain type with different domains.
+  public func differ(from other: [FailureDomain]) -> Bool {
+    contains { own in other.contains { $0.level == own.level && Set($0.names) != Set(own.names) } }
+  }
+}

@@ -69,10 +69,13 @@ package enum ComponentFacts {
   private static func addEtcd(_ set: FlagSet, to part: inout ClusterFragment, files: [SourceFile]) {
     part.etcdAnchor = part.etcdAnchor ?? set.anchor
     let own = localMember(set, files)
-    part.machineHint = part.machineHint ?? hint(of: own)
     let flag = set.flag(InitialCluster.flag)
     let file = flag.flatMap { flag in files.first { $0.id == flag.valueSpan.file } }
-    guard let flag, let initial = InitialCluster(flag, in: file) else {
+    let initial = flag.flatMap { InitialCluster($0, in: file) }
+    let ownEntry = initial?.entries.first { $0.name.value == own.name?.value }
+    part.machineHint = part.machineHint ?? hint(of: own, listedAs: ownEntry?.urls ?? [])
+
+    guard let initial else {
       // The number of members can be known even if their addresses are not.
       let open = flag.map { file?.text($0.valueSpan).split(separator: ",") ?? [] } ?? []
       let isList =
@@ -99,7 +102,9 @@ package enum ComponentFacts {
     part.members += members
     // kubeadm lists only the members that had joined so far, and a list of one is the default.
     let state = set.flag("initial-cluster-state")
-    let isNew = state.map { $0.text == "new" } ?? (set.absence == .isDefault)
+    // An environment file is no complete command line, but it is where the state would be set.
+    let isDefault = set.absence == .isDefault || set.format == .environmentFile
+    let isNew = state.map { $0.text == "new" } ?? isDefault
     // A member that is missing from the list cannot start with it.
     let isOwn = index != nil || own.name == nil
     if members.count >= 2, isNew, isOwn { part.memberList = .complete(initial.span) }
@@ -134,9 +139,13 @@ package enum ComponentFacts {
   }
 
   /// Returns the host that most of the member's URLs use, or else the member's name. The majority
-  /// decides because one URL may have been copied from another member's config.
-  private static func hint(of member: MemberFact) -> Located<String>? {
-    let hosts = (member.clientURLs + member.peerURLs + member.listenURLs).compactMap { url in
+  /// decides because one URL may have been copied from another member's config. A tie goes to the peer
+  /// URL, because members can share a client address.
+  private static func hint(of member: MemberFact, listedAs listedURLs: [Located<String>])
+    -> Located<String>?
+  {
+    let urls = member.peerURLs + listedURLs + member.clientURLs + member.listenURLs
+    let hosts = urls.compactMap { url in
       host(of: url.value).flatMap { HostEntry.isSpecific($0) ? place(of: $0, in: url) : nil }
     }
     func count(_ host: Located<String>) -> Int { hosts.count { $0.value == host.value } }

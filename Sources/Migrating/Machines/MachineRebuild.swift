@@ -195,7 +195,9 @@ extension Cluster {
   /// The check that ends a repair. It reads the machines, because the API does not show a stopped standby.
   var toleranceCheck: MigrationReport.Check {
     let hosts =
-      controlPlaneNodes.filter { !$0.isUnnamed }.map { MigrationElement($0).host }
+      controlPlaneNodes.filter { !$0.isUnnamed }.map {
+        MigrationElement(machine: $0, in: self).host
+      }
       + etcd.members.map { MigrationElement($0, in: self) }.filter(\.hasAddress).map(\.host)
       + balancers.filter(\.kind.isSelfHosted).compactMap {
         $0.address.map { Visible.text($0.value) }

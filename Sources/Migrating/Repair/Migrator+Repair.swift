@@ -10,6 +10,19 @@ extension Migrator {
   package func repair(_ source: MigrationSource, recovers: Bool) throws(Refusal) -> MigrationReport
   {
     let cluster = try Self.cluster(of: source, "FROM")
+    var report = try repair(cluster, from: source, recovers: recovers)
+
+    let machines =
+      cluster.etcd.members.map { MigrationElement($0, in: cluster) }
+      + cluster.controlPlaneNodes.map { MigrationElement(machine: $0, in: cluster) }
+    report.explainSharedAddresses(of: machines)
+    return report
+  }
+
+  private func repair(_ cluster: Cluster, from source: MigrationSource, recovers: Bool)
+    throws(Refusal)
+    -> MigrationReport
+  {
     let (tool, evidence) = chosenTool(for: [cluster])
     guard tool != .other else { throw unsupported(in: [cluster]) }
     for name in dead { try Self.requireStatedIdentity(of: name, in: cluster) }

@@ -55,8 +55,10 @@ struct BalancerChanges {
   /// and the dedicated machines of a plan.
   init(_ matching: MigrationMatching, _ sides: MigrationSides) {
     let (from, to) = (matching.from, matching.to)
-    let old = Self.sites(of: from) { MigrationElement(from.nodes[$0]) }
-    let new = Self.sites(of: to) { sides.finalMachines[$0] ?? MigrationElement(to.nodes[$0]) }
+    let old = Self.sites(of: from) { MigrationElement(machine: from.nodes[$0], in: from) }
+    let new = Self.sites(of: to) {
+      sides.finalMachines[$0] ?? MigrationElement(machine: to.nodes[$0], in: to)
+    }
     let areFirst = old.isEmpty && !new.isEmpty && EndpointChange(matching) != nil
     let areListed =
       areFirst
@@ -145,12 +147,5 @@ struct BalancerChanges {
         "Assumed that \(old.title) moves to \(node.name). To choose another machine, list the "
           + "load balancers in the target spec.")
     }
-  }
-}
-
-extension [FailureDomain] {
-  /// Returns whether both lists have a failure-domain type with different domains.
-  func differ(from other: [FailureDomain]) -> Bool {
-    contains { own in other.contains { $0.level == own.level && Set($0.names) != Set(own.names) } }
   }
 }

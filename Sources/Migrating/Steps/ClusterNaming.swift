@@ -72,3 +72,23 @@ extension [MigrationElement] {
     ]
   }
 }
+
+extension MigrationReport {
+  /// Explains the addresses that the commands use in place of shared ones.
+  mutating func explainSharedAddresses(of machines: [MigrationElement]) {
+    let placeholders = machines.filter(\.isHostPlaceholder).map { "\($0.host) (\($0.label))" }
+    if !placeholders.isEmpty {
+      warnings.append(
+        "The input has only a shared address for some machines, and that may lead to a healthy one. Use each "
+          + "machine's own address in place of \(Words.listed(placeholders.uniqued)).")
+    }
+
+    if let url = machines.firstResult(\.sharedClientURL) {
+      warnings.append(
+        "Several members advertise \(url), so the commands use each member's own address, which its certificate "
+          + "must include. If clients need the shared address, make a new member listen on 0.0.0.0."
+      )
+    }
+    warnings = warnings.uniqued
+  }
+}

@@ -51,7 +51,8 @@ extension MigrationContext {
       return machine
     }
     let all = Array(zip(servers + sides.members, isNew))
-    let old = all.filter { !$0.1 }.map(\.0) + from.nodes.map { MigrationElement($0) }
+    let old =
+      all.filter { !$0.1 }.map(\.0) + from.nodes.map { MigrationElement(machine: $0, in: from) }
     return all.filter(\.1).map(\.0).filter { new in
       !old.contains { $0.host == new.host && !$0.domains.differ(from: new.domains) }
     }.uniqued(by: { Self.machineName($0) }).uniqued(by: \.host)

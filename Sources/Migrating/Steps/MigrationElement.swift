@@ -28,6 +28,10 @@ struct MigrationElement {
   var configuredName: String?
   /// The word that stands for the member's name, if haplan has only a position or an address.
   var namePlaceholder: String?
+  /// Whether `host` is a word for the user to replace, because the input has only shared addresses.
+  var isHostPlaceholder = false
+  /// The client URL that it advertises together with other members. `clientURL` then has its own address.
+  var sharedClientURL: String?
   /// The name of its machine's Node object; `nil` if that is unknown.
   var kubernetesName: String?
 
@@ -41,17 +45,22 @@ extension MigrationElement {
   /// Creates the element for an etcd member. `tool` overrides the managing tool that the input shows.
   init(_ member: Member, in cluster: Cluster, tool: ManagingTool? = nil) {
     let node = member.node.map { cluster.nodes[$0] }
-    let knownURL = Self.identifyingURL(of: member)
-    // ssh prefers the machine's address, but etcd may listen on another one.
-    let sshHost = node?.address?.value ?? knownURL?.host ?? node?.name ?? member.name
-    let etcdHost = knownURL?.host ?? sshHost
+    let knownURL = Self.identifyingURLs(of: member).first
 
     // These values are printed in commands, so `Visible.text` escapes their control characters.
     name = Visible.text(member.name)
-    host = Visible.text(sshHost)
     hasAddress = knownURL != nil || node?.address != nil
+    let ownHost = Self.ownHost(of: member, on: node, besides: SharedHosts(of: cluster))
+    let position = cluster.etcd.members.firstIndex { $0 === member } ?? 0
+    host = ownHost.map(Visible.text) ?? "MEMBER_\(position + 1)_HOST"
+    isHostPlaceholder = ownHost == nil
+
+    // ssh prefers the machine's address, but etcd may listen on another one.
+    let etcdHost = knownURL?.host ?? ownHost ?? host
     setURLs(
       of: member, defaultScheme: knownURL?.scheme ?? "https", defaultHost: etcdHost)
+
+    replaceClientURL(ifSharedBesides: member, in: cluster)
 
     self.node = node.map { Visible.text($0.name) }
     isStacked = node?.isControlPlane ?? false
@@ -63,12 +72,25 @@ extension MigrationElement {
     setIdentity(of: member, on: node, in: cluster)
   }
 
-  /// Returns the first URL that shows where a member runs. A loopback URL counts only if there is no
-  /// node to take a better address from.
-  private static func identifyingURL(of member: Member) -> EndpointURL? {
+  /// Returns the URLs that show where a member runs. A loopback URL counts only if there is no node to take
+  /// a better address from.
+  private static func identifyingURLs(of member: Member) -> [EndpointURL] {
     let urls = (member.peerURLs + member.clientURLs).compactMap { EndpointURL.parse($0.value) }
-    if member.node == nil { return urls.first }
-    return urls.first { IPAddress.parse($0.host)?.isLoopback != true }
+    return urls.filter { member.node == nil || IPAddress.parse($0.host)?.isLoopback != true }
+  }
+
+  /// Returns a name or address that only this member's machine has; `nil` if the input shows none.
+  private static func ownHost(of member: Member, on node: Node?, besides shared: SharedHosts)
+    -> String?
+  {
+    let addresses =
+      [node?.address?.value].compactMap(\.self) + identifyingURLs(of: member).map(\.host)
+    if let address = addresses.first(where: { !shared.contains($0) }) { return address }
+
+    // A machine that has only shared addresses may be named after one, or after a directory.
+    let isNameUsable = addresses.isEmpty || node?.isNameInferred == false
+    let name = node?.name ?? member.name
+    return isNameUsable && !shared.contains(name) ? name : nil
   }
 
   /// Returns the name of the Kubernetes Node that a member runs on; `nil` if it is unknown.
@@ -91,6 +113,20 @@ extension MigrationElement {
 
     peerURL = url(from: member.peerURLs, defaultPort: StandardPort.etcdPeer)
     clientURL = url(from: member.clientURLs, defaultPort: StandardPort.etcd)
+  }
+
+  /// Uses the member's own address if its client URL is also another member's. A health check or a change of
+  /// leader has to reach one particular member.
+  private mutating func replaceClientURL(ifSharedBesides member: Member, in cluster: Cluster) {
+    let isShared = cluster.etcd.members.contains { other in
+      other !== member && other.clientURLs.contains { $0.value == clientURL }
+    }
+    guard isShared, let url = EndpointURL.parse(clientURL),
+      SharedHosts(of: cluster).contains(url.host)
+    else { return }
+
+    sharedClientURL = clientURL
+    clientURL = "\(url.scheme ?? "https")://\(HostPort(host: host, port: url.port).text)"
   }
 
   /// Sets the ID and names by which commands refer to the member. The machine must be set already.
@@ -150,7 +186,7 @@ extension MigrationElement {
   /// has it while its replacement joins.
   mutating func dropAddress(ofMovedMachineIn cluster: Cluster) {
     let old =
-      cluster.nodes.map { MigrationElement($0) }
+      cluster.nodes.map { MigrationElement(machine: $0, in: cluster) }
       + cluster.etcd.members.map { MigrationElement($0, in: cluster) }
     guard hasAddress, old.contains(where: { $0.host == host && $0.domains.differ(from: domains) })
     else { return }
@@ -179,15 +215,20 @@ extension MigrationElement {
 
   /// Creates the element for a control-plane node whose Node object a command refers to.
   init(_ node: Node, in cluster: Cluster, tool: ManagingTool? = nil) {
-    self.init(node)
+    self.init(machine: node, in: cluster)
     kubernetesName = cluster.kubernetesName(of: node, tool: tool ?? cluster.managingTool).map(
       Visible.text)
   }
 
   /// Creates the element for a control-plane node.
-  init(_ node: Node) {
+  init(machine node: Node, in cluster: Cluster) {
+    let shared = SharedHosts(of: cluster)
+    let ownHost = (node.addresses.map(\.value) + [node.name]).first { !shared.contains($0) }
+    let position = cluster.nodes.firstIndex { $0.name == node.name } ?? 0
+
     name = Visible.text(node.name)
-    host = Visible.text(node.address?.value ?? node.name)
+    host = ownHost.map(Visible.text) ?? "NODE_\(position + 1)_HOST"
+    isHostPlaceholder = ownHost == nil
     self.node = name
     isStacked = true
     hasAddress = node.address != nil

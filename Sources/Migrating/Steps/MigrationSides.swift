@@ -188,12 +188,12 @@ struct MigrationSides {
       let other = back[index].flatMap { self.server(on: new[$0], of: to) }
       let before = list(of: server, in: from, oldMembers)
       let after = isKept ? before : other.map { list(of: $0, in: to, newMembers) }
-      if let kept = back[index] { record(new[kept], as: MigrationElement(node)) }
+      if let kept = back[index] { record(new[kept], as: MigrationElement(machine: node, in: from)) }
       add(MigrationElement(node, in: from, tool: tool), before: before, after: after)
     }
     for (index, node) in new.enumerated() where pairs[index] == nil {
       guard let server = server(on: node, of: to) else { continue }
-      var element = MigrationElement(node)
+      var element = MigrationElement(machine: node, in: to)
       element.dropAddress(ofMovedMachineIn: from)
       element.name = unusedName(node.name, besides: servers.map(\.name), isMember: false)
       if !element.hasAddress { element.host = element.name }

@@ -211,6 +211,7 @@ package struct Migrator {
       return report
     }
     guard context.hasWork else { return report }
+    report.explainSharedAddresses(of: context.sides.members + context.sides.servers)
     if context.addsMembersManually, context.tool == .none || context.tool == .kubeadm {
       report.warnings += context.sides.members.nameRequest
     }
