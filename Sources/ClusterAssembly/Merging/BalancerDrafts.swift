@@ -35,7 +35,7 @@ struct BalancerDrafts {
     let sources = Self.sources(in: documents, machines: machines)
     all = sources.configured
     guesses.choices = machines.guesses.choices
-    mergeKeepalivedIntoProxies(endpoint: endpoint)
+    all.mergeHoldersIntoProxies(endpoint: endpoint, machines: machines)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
 
@@ -55,6 +55,11 @@ struct BalancerDrafts {
         matchConfigs(toDescribed: described)
       }
     for draft in draftsToAdd { add(described: draft) }
+
+    let isSpecComplete = documents.contains {
+      $0.part.format == .haplan && $0.part.stated.balancersStatedAt != nil
+    }
+    dropPrograms(beyond: userList ?? (isSpecComplete ? described.map(\.fact) : []))
   }
 
   private static func sources(in documents: [Document], machines: MachineTable) -> Sources {
@@ -157,6 +162,28 @@ struct BalancerDrafts {
     }
   }
 
+  /// Drops the programs that exceed a stated count of load balancers, and records that as a conflict.
+  private mutating func dropPrograms(beyond stated: [LoadBalancerFact]) {
+    guard let first = stated.first,
+      stated.allSatisfy({ $0.isUnnamed && $0.kind.isConfiguredPerInstance })
+    else { return }
+
+    let statedNames = stated.map(\.name)
+    func isExtra(_ draft: Draft) -> Bool {
+      draft.fact.kind.isConfiguredPerInstance && draft.mayHold(first.vip)
+        && !statedNames.contains(draft.programName)
+    }
+    let extra = all.filter(isExtra).uniqued(by: \.programName)
+    guard let firstExtra = extra.first else { return }
+
+    all.removeAll(where: isExtra)
+    conflicts.append(
+      Conflict(
+        fact: "number of load balancers", first: Located("\(stated.count)", first.span),
+        second: Located("\(stated.count + extra.count)", firstExtra.fact.span), changesCount: false)
+    )
+  }
+
   /// Merges the kube-vip entries into the kube-vip configs, because it runs once on each node however many
   /// entries list it. Returns the entries that were not merged.
   private mutating func mergeKubeVIP(from entries: [Draft]) -> [Draft] {
@@ -236,40 +263,6 @@ struct BalancerDrafts {
     }
   }
 
-  /// Merges each VIP-only keepalived into the proxies on its machine.
-  private mutating func mergeKeepalivedIntoProxies(endpoint: Located<String>?) {
-    guard all.contains(where: Self.onlyHoldsAddresses) else { return }
-    let endpointHost = endpoint.map { HostName.addressKey($0.value) }
-    var proxiesByHost: [String: [Int]] = [:]
-    for (index, draft) in all.enumerated() where !Self.onlyHoldsAddresses(draft) {
-      if let host = draft.host { proxiesByHost[host, default: []].append(index) }
-    }
-
-    var merged: Set<Int> = []
-    for (index, keepalived) in all.enumerated() where Self.onlyHoldsAddresses(keepalived) {
-      guard let host = keepalived.host, let proxies = proxiesByHost[host] else { continue }
-      addVIPs(of: keepalived, toProxies: proxies, endpointHost: endpointHost)
-      merged.insert(index)
-    }
-    all = all.indices.filter { !merged.contains($0) }.map { all[$0] }
-  }
-
-  private mutating func addVIPs(
-    of keepalived: Draft, toProxies proxies: [Int], endpointHost: String?
-  ) {
-    let holdsEndpoint = keepalived.fact.vrrp.contains { instance in
-      instance.addresses.contains { HostName.key($0.value) == endpointHost }
-    }
-    for proxy in proxies where all[proxy].fact.vrrp.isEmpty {
-      all[proxy].fact.vrrp = keepalived.fact.vrrp
-
-      // One proxy must be meant to serve the endpoint, even if all listen only on loopback.
-      if holdsEndpoint, proxies.allSatisfy({ all[$0].isNodeLocal }) {
-        all[proxy].fact.kind = all[proxy].format == .nginx ? .nginx : .haproxy
-      }
-    }
-  }
-
   /// Merges an AWS load balancer with its targets. They come from two outputs that do not refer to
   /// each other, so this works only if there is one of each.
   private mutating func mergeAWSOutputs() {
@@ -282,10 +275,6 @@ struct BalancerDrafts {
     all[balancer].fact.backends = all[targetGroup].fact.backends
     all[balancer].fact.mayHaveMoreBackends = all[targetGroup].fact.mayHaveMoreBackends
     all.remove(at: targetGroup)
-  }
-
-  private static func onlyHoldsAddresses(_ draft: Draft) -> Bool {
-    draft.fact.kind == .keepalived && draft.fact.backends == nil && !draft.fact.vrrp.isEmpty
   }
 
   /// Merges a declared load balancer into the one with the same name or machine. If two declarations disagree,
@@ -349,6 +338,13 @@ struct BalancerDrafts {
         fact: factName, first: existing.map(describe), second: declared.map(describe),
         changesCount: isMachineList))
     return hasEqualAuthority ? nil : existing
+  }
+}
+
+extension LoadBalancer.Kind {
+  /// Whether each instance has a config of its own, so that configs can be counted.
+  fileprivate var isConfiguredPerInstance: Bool {
+    isSelfHosted && self != .kubeVIP && self != .nodeLocal
   }
 }
 
