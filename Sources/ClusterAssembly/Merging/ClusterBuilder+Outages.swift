@@ -58,7 +58,12 @@ extension ClusterBuilder {
     let stoppedServers = outages.filter { $0.failureClass == .apiServer && $0.cause == .silent }
     // An API server cannot start on a learner.
     let learnerMachines = etcd.members.filter(\.isLearner).compactMap(machine(of:))
-    let explainedMachines = Set(stoppedServers.map(\.name) + learnerMachines)
+    var explainedMachines = Set(stoppedServers.map(\.name) + learnerMachines)
+
+    // Removing an endpoint is a write, so etcd still had quorum without those API servers.
+    let unlisted = outages.filter { $0.cause == .unlisted }.map(\.name)
+    let unlistedVoters = etcd.voters.compactMap(machine(of:)).filter(unlisted.contains)
+    if unlistedVoters.count > etcd.tolerance { explainedMachines.formUnion(unlisted) }
 
     return outages.filter { outage in
       guard outage.isUnheardAPIServer else { return outage.isNodeDown }
@@ -218,7 +223,7 @@ extension ClusterBuilder {
     let unlistedNodes = nodes.indices.filter { index in
       nodes[index].isControlPlane && !nodes[index].addresses.isEmpty && !listedNodes.contains(index)
     }
-    return unlistedNodes.map { Outage(.apiServer, nodes[$0].name, .unheard, at: span) }
+    return unlistedNodes.map { Outage(.apiServer, nodes[$0].name, .unlisted, at: span) }
   }
 
   /// Returns an outage for each member that did not respond while several others did. A single
@@ -242,7 +247,7 @@ extension ClusterBuilder {
 }
 
 extension Outage {
-  /// Whether an API server stopped renewing its lease or left the Service, for no reported reason.
+  /// Whether an API server stopped renewing its lease for no reported reason.
   fileprivate var isUnheardAPIServer: Bool { cause == .unheard }
 
   /// Whether a whole node is down, rather than only cordoned.

@@ -146,6 +146,11 @@ struct HealthEvaluator {
   private func stateWithoutClients(of member: Member, evidence: HealthEvidence?) -> State {
     // Until the API server on the same node renews its lease, the node may have just failed.
     if let node = member.node, leases.verdicts[node] == .pending { return Self.notRenewed }
+    // Its node and pod stay Ready for a while after a power loss, so only an answer rules that out.
+    if evidence != .answered, isAPIServerUnlisted(on: member.node) {
+      return .unconfirmed(
+        reason: "the API server on its node is out of service", remedy: etcdctlHint)
+    }
     if let evidence { return .up(evidence) }
     // Embedded etcd, as in k3s, has no pod, so a Ready node is the best evidence.
     if stated.presence.embedsDatastore, isReady(member.node) { return .up(.nodeReady) }
@@ -166,6 +171,11 @@ struct HealthEvaluator {
       guard let node else { return false }
       return outage.isNodeDown && outage.name == nodes[node].name
     }
+  }
+
+  private func isAPIServerUnlisted(on node: Int?) -> Bool {
+    guard let node else { return false }
+    return (stated.outages ?? []).contains { $0.cause == .unlisted && $0.name == nodes[node].name }
   }
 
   private var isAnyMemberDown: Bool {

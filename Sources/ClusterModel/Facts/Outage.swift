@@ -14,9 +14,10 @@ public struct Outage: Hashable, Sendable {
     case silent
     /// The process is running, but lags behind its peers.
     case behind
-    /// The API server has stopped renewing its lease or has left the Service, and no node or pod
-    /// status explains why.
+    /// The API server has stopped renewing its lease, and no node or pod status explains why.
     case unheard
+    /// The API server is missing from the `kubernetes` endpoints. That says nothing about its machine.
+    case unlisted
     /// The machine is on, but its kubelet is silent, so nothing shows the state of this component.
     case unreported
     /// The node's other control-plane pods are listed, but not this one.

@@ -79,7 +79,7 @@ extension Cluster {
       switch outage.cause {
       case .cordoned, .unreported, .absent, .notAMember, .missingPod: false
       case .refusing: true
-      case .notReady, .silent, .behind, .unheard, .stopped, .silentStore:
+      case .notReady, .silent, .behind, .unheard, .unlisted, .stopped, .silentStore:
         // A learner fails health checks, and so does its API server.
         outage.failureClass == .node
           || !learners.contains(machine(of: outage)) && !stale.contains(outage.name)

@@ -33,6 +33,7 @@ extension Outage {
     case (.node, _): "\(name) is down"
     case (_, .refusing(_, let words)): words
     case (_, .unreported): "the kubelet on \(name) is not reporting"
+    case (_, .unlisted): "the API server on \(name) is out of service"
     case (_, .missingPod): "\(name) has no \(Words.noun(of: failureClass)) pod"
     case (_, .stopped(.kubeVIP)): "\(name) is not ready"
     case (_, .stopped(let program)): "\(program.rawValue) is not running on \(name)"
@@ -52,6 +53,7 @@ extension Outage {
     case .absent: "not in the running cluster"
     case .notAMember: "missing from the etcd member list"
     case .silent, .silentStore, .unheard: "not responding"
+    case .unlisted: "missing from the kubernetes endpoints"
     case .missingPod: "its pod is missing"
     case .unreported: "its kubelet is not reporting"
     case .stopped(let program): "\(program.rawValue) is not running"
