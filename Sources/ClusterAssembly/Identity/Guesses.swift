@@ -10,6 +10,11 @@ struct Guesses {
     let name: String
     /// The properties that can affect an answer. Items with equal traits are interchangeable.
     var traits = ""
+    /// The traits without a name that nothing refers to. Swapping two items that are equal in these changes only
+    /// which name an answer has, so the search for other pairings skips that.
+    var anonymousTraits: String?
+
+    fileprivate var searchKey: String { anonymousTraits ?? traits }
   }
 
   /// The choices of the merge that this is part of.
@@ -53,11 +58,11 @@ struct Guesses {
   /// Returns a candidate for each item, while there are any. In a first merge, those are the first ones.
   func choosePartners(for items: [Item], among candidates: [Item]) -> [Item] {
     // If the items are alike, it matters only which candidates are taken, and not in which order.
-    let areAlike = items.allSatisfy { $0.traits == items[0].traits }
+    let areAlike = items.allSatisfy { $0.searchKey == items[0].searchKey }
     var free = candidates
     var partners: [Item] = []
     for stillNeeded in (0..<min(items.count, candidates.count)).reversed() {
-      let options = free.indices.dropLast(areAlike ? stillNeeded : 0).uniqued { free[$0].traits }
+      let options = free.indices.dropLast(areAlike ? stillNeeded : 0).uniqued { free[$0].searchKey }
       guard let index = choices.choose(from: options) else { break }
 
       partners.append(free.remove(at: index))

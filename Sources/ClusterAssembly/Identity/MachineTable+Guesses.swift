@@ -19,10 +19,23 @@ extension MachineTable {
   }
 
   /// Returns a machine as one side of a pairing. Its name is a trait, unless haplan made that up.
-  func item(_ index: Int) -> Guesses.Item {
-    let isCounted = records[index].naming == .placeholder
-    let traits = isCounted ? nodes[index].domains.traits : nodes[index].name
-    return Guesses.Item(index: index, name: nodes[index].name, traits: traits)
+  func item(_ index: Int) -> Guesses.Item { item(index, ignoring: []) }
+
+  /// Returns a machine as one side of a pairing that decides its failure domains of these types.
+  func item(_ index: Int, ignoring levels: Set<String>) -> Guesses.Item {
+    let node = nodes[index]
+    guard records[index].naming != .placeholder else {
+      return Guesses.Item(index: index, name: node.name, traits: node.domains.traits)
+    }
+
+    var item = Guesses.Item(index: index, name: node.name, traits: node.name)
+    if let fact = records[index].fact, references?.mention(node) == false {
+      let domains = node.domains.filter { !levels.contains($0.level) }
+      let components = fact.components.map(\.program).sorted()
+      item.anonymousTraits =
+        "\(node.isControlPlane) \(components) \(String(describing: fact.endpointPolicy?.value)) \(domains.traits)"
+    }
+    return item
   }
 
   // MARK: Lists

@@ -46,6 +46,8 @@ struct MachineTable {
   /// The machines that only a load balancer's files show. A backend may reveal that one is a node too.
   var balancerMachines = NamedHosts()
   var guesses = Guesses()
+  /// The values that may name a machine; `nil` if they are not all known.
+  var references: MachineReferences?
   /// The facts on which the lists of machines disagree.
   var conflicts: [Conflict] = []
 

@@ -30,6 +30,7 @@ extension ClusterBuilder {
   mutating func gatherNodes() {
     machines = MachineTable(documents)
     machines.guesses.choices = choices
+    machines.references = MachineReferences(in: documents)
     distributeListedDomains()
     machines.pairUnmatchedMachines(of: documents)
     if nodesStatedAt != nil, machines.records.first?.naming == .placeholder {
@@ -50,7 +51,8 @@ extension ClusterBuilder {
       let owners = nodes.indices.filter { !listed[$0].isEmpty }
       let places = owners.map { Guesses.Item(index: $0, name: "", traits: listed[$0].traits) }
 
-      let chosen = machines.guesses.choosePartners(for: owners.map(machines.item), among: places)
+      let items = owners.map { machines.item($0, ignoring: levels) }
+      let chosen = machines.guesses.choosePartners(for: items, among: places)
       for (node, place) in zip(owners, chosen) where node != place.index {
         let stated = domains[node].filter { !levels.contains($0.level) }
         machines.setDomains(stated + listed[place.index], of: node)

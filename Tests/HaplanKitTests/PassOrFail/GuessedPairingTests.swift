@@ -44,6 +44,13 @@ import Testing
     #expect(try status(of: spec(zones: zones, backends: backends, survive: survive)) == expected)
   }
 
+  @Test(arguments: [("", false), ("loadBalancers: [{name: lb, node: m2}]", true)])
+  func `only nodes that something refers to need a search`(more: String, isSearched: Bool) throws {
+    let spec = "masters: [m1, m2, m3, m4, m5, m6, m7]\nzones: [a, b, c]\netcd: stacked\n\(more)\n"
+    let cluster = try #require(LawCase("guess", spec: spec).cluster)
+    #expect(cluster.otherPairings.contains { _ in true } == isSearched)
+  }
+
   /// The description lists the zones, but does not say which node is in which.
   @Test(arguments: [("a, b, c", RequirementOutcome.Status.notProven), ("a, b", .notMet)])
   func `only a loss under every spread over listed zones fails`(
