@@ -55,6 +55,10 @@ extension Cluster {
       .scheduler, components.commands, components.apiServers)
     let commonAPIServer =
       components.apiServers.isEmpty ? builder.commonAPIServer(components.matcher) : nil
+    let hasSeveralNodes = builder.nodes.count(where: \.isControlPlane) > 1
+    let missingFacts = builder.missingFacts.filter {
+      !(hasSeveralNodes && $0.appliesOnlyToSingleNode)
+    }
     let missingForRequirements =
       stated.requirements?.missingFacts(levels, hasBalancers: !components.balancers.isEmpty) ?? []
 
@@ -89,7 +93,7 @@ extension Cluster {
       balancers: components.balancers, commonAPIServer: commonAPIServer,
       flagSets: builder.flagSets, invocations: components.commands.map(\.invocation),
       machineGroups: builder.machineGroups, levels: levels,
-      missingFacts: builder.missingFacts + missingForRequirements,
+      missingFacts: missingFacts + missingForRequirements,
       conflicts: builder.conflicts, supposed: needsDefaults ? mergeWithDefaults : nil,
       otherPairings: choices.hasAlternatives ? mergeWithOtherPairings : nil)
   }

@@ -130,10 +130,13 @@ struct ClusterBuilder {
       guard let server = document.part.stated.kubeletServer, let machine = node(of: document),
         let url = EndpointURL.parse(server.value)
       else { return nil }
-      return APIClient(
+
+      var client = APIClient(
         .kubelet, name: "the kubelet on \(machine)", setting: "server",
         servers: [server.map { _ in HostPort(host: url.host, port: url.port).text }],
         machine: machine)
+      client.verifiesAddress = document.part.stated.kubeletVerifiesServer
+      return client
     }
   }
 
@@ -350,6 +353,7 @@ extension StatedFacts {
     guesses += other.guesses
     marks += other.marks
     uncheckedTemplates += other.uncheckedTemplates
+    uncheckedGroups += other.uncheckedGroups
     kubeadmTemplateWithoutEndpoint =
       kubeadmTemplateWithoutEndpoint ?? other.kubeadmTemplateWithoutEndpoint
   }

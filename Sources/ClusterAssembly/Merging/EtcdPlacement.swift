@@ -29,9 +29,11 @@ extension [Document] {
 
   /// The documents, without the embedded etcd that an inventory assumes if another file names a database.
   var withoutDisprovedEmbeddedEtcd: [Document] {
-    let datastores = compactMap(\.part.stated.otherDatastore?.value)
     // A config that sets no datastore also counts as SQLite, so that disproves nothing.
-    guard datastores.contains(where: { $0 != "SQLite" }) else { return self }
+    let namesDatabase = contains {
+      $0.part.stated.otherDatastore != nil && !$0.part.stated.usesSQLite
+    }
+    guard namesDatabase else { return self }
 
     return map { document in
       guard document.part.stated.guesses.contains(where: { $0.value == .embeddedEtcd }) else {

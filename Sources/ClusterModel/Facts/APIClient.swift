@@ -30,6 +30,8 @@ public struct APIClient: Sendable {
   public var machine: String?
   /// Whether the client is an RKE2 node, which registers on another port than the API's.
   public var joinsRKE2 = false
+  /// Whether the client verifies that the serving certificate is valid for its first address.
+  public var verifiesAddress = false
 
   public init(
     _ kind: Kind, name: String, setting: String, servers: [Located<String>], machine: String? = nil

@@ -62,6 +62,8 @@ public struct MissingFact: Sendable, Hashable {
   public var subject: String?
   /// The remedy, if the input has the fact in a form that haplan does not evaluate.
   public var evaluation: Evaluation?
+  /// Whether a second control-plane node settles the doubt.
+  public var appliesOnlyToSingleNode = false
 
   /// Creates a fact with its own name. Without `topic`, it has one only if the name is exactly a topic's.
   public init(

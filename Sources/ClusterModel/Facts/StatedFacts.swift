@@ -62,6 +62,8 @@ public struct StatedFacts: Sendable {
   @Boxed public var kubeletPath: Located<KubeletPath>?
   /// The API server to which the machine's kubelet connects. Only fragments set this.
   @Boxed public var kubeletServer: Located<String>?
+  /// Whether the kubelet verifies that the serving certificate is valid for that address.
+  public var kubeletVerifiesServer = false
   /// The clients that have their own address for the API.
   public var clients: [APIClient] = []
   /// The addresses of machines and VIPs that are written with a prefix length.
@@ -138,6 +140,8 @@ public struct StatedFacts: Sendable {
   @Boxed public var localAndExternal: (local: Span, external: Span)?
   /// The templates that contribute facts, and that the rules could not check in full.
   public var uncheckedTemplates: [UncheckedTemplate] = []
+  /// The groups of the cluster's inventory that may be the control plane of another cluster.
+  public var uncheckedGroups: [UncheckedGroup] = []
   /// The kubeadm template of an Ansible repository in which nothing sets `controlPlaneEndpoint`.
   public var kubeadmTemplateWithoutEndpoint: Span?
   /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.
@@ -166,4 +170,9 @@ public struct StatedFacts: Sendable {
   public var hasKubeletsOnOneMachine: Bool {
     if case .machine? = kubeletPath?.value { true } else { false }
   }
+}
+
+extension StatedFacts {
+  /// Whether the datastore is SQLite, in any letter case. That is local to one machine.
+  public var usesSQLite: Bool { otherDatastore?.value.inLowercase == "sqlite" }
 }

@@ -9,14 +9,49 @@ extension Cluster {
     stated.maintenance.databases.filter { $0.percent >= 80 }.sorted { $0.percent > $1.percent }
   }
 
-  /// The serving certificates that are not valid for the endpoint.
+  /// The host through which the cluster's own clients connect: the endpoint, or else the one address that
+  /// several kubelets verify.
+  public var clientHost: String? {
+    if let endpointHost { return endpointHost }
+
+    let hosts = stated.clients.filter { $0.kind == .kubelet }.map(\.verifiedHost)
+    return hosts.count > 1 && Set(hosts).count == 1 ? hosts[0] : nil
+  }
+
+  /// The hosts against which some client verifies the serving certificates, with `clientHost` first.
+  public var verifiedHosts: [String] {
+    ([clientHost] + stated.clients.map(\.verifiedHost)).compactMap(\.self).uniqued
+  }
+
+  /// The serving certificates that are not valid for `clientHost`.
   public var certificatesLackingEndpoint: [Certificate] {
+    certificates.isEmpty ? [] : clientHost.map(certificates(lacking:)) ?? []
+  }
+
+  /// Returns the serving certificates that clients of this host reach, and that are not valid for it.
+  public func certificates(lacking host: String) -> [Certificate] {
     // A load balancer that terminates TLS presents its own certificate.
-    guard !certificates.isEmpty, let host = endpointHost, !Placeholder.isUnknown(host),
-      !HostName.isLoopback(host), balancers.allSatisfy({ $0.endsTLS == nil })
+    guard !Placeholder.isUnknown(host), !HostName.isLoopback(host),
+      balancers.allSatisfy({ $0.endsTLS == nil })
     else { return [] }
-    let only = endpointNode.map { nodes[$0].name }
-    return certificates.filter { !$0.mayCover(host) && (only == nil || $0.machine == only) }
+
+    let lacking = certificates.filter { !$0.mayCover(host) }
+    let isEndpoint = host == endpointHost
+    let node =
+      isEndpoint
+      ? endpointNode
+      : nodes.firstIndex { $0.name == host || $0.addresses.contains { $0.value == host } }
+    if let node { return lacking.filter { $0.machine == nodes[node].name } }
+
+    // Any other address may be that of one API server, which alone needs it in its certificate.
+    let isShared =
+      isEndpoint || balancers.contains { $0.vip.map { HostName.addressKey($0.value) } == host }
+    return isShared || areAllAPIServers(among: lacking) ? lacking : []
+  }
+
+  private func areAllAPIServers(among certificates: [Certificate]) -> Bool {
+    isControlPlaneComplete
+      && apiServers.allSatisfy { server in certificates.contains { $0.machine == server.name } }
   }
 
   /// The indices of the API servers whose certificate clients reject, although they accept another's.
@@ -28,10 +63,8 @@ extension Cluster {
 
   /// Whether no API server has a certificate that is valid for the endpoint.
   public var isEndpointUncertified: Bool {
-    let lacking = certificatesLackingEndpoint.map(\.machine)
-    guard !lacking.isEmpty else { return false }
-    return endpointNode != nil
-      || isControlPlaneComplete && apiServers.allSatisfy { lacking.contains($0.name) }
+    let lacking = certificatesLackingEndpoint
+    return !lacking.isEmpty && (endpointNode != nil || areAllAPIServers(among: lacking))
   }
 
   /// The endpoint without its port.
@@ -88,8 +121,7 @@ extension Cluster {
 
   private var maintenanceDependencies: [Dependency] {
     var all = certificates.compactMap(\.dependency)
-    if isEndpointUncertified, let host = endpointHost, let first = certificatesLackingEndpoint.first
-    {
+    if isEndpointUncertified, let host = clientHost, let first = certificatesLackingEndpoint.first {
       var dependency = Dependency(.certificate, name: host, at: first.span)
       dependency.dependents = [.service(.apiWrite)]
       dependency.hasFailed = true
@@ -193,5 +225,12 @@ extension Cluster {
     return backup.schedule.isEmpty && !backup.isDefault
       ? result(nil, "the servers have different snapshot schedules", declare)
       : result(false, detail, help)
+  }
+}
+
+extension APIClient {
+  /// The host against which the client verifies the serving certificate, if it does.
+  fileprivate var verifiedHost: String? {
+    verifiesAddress ? servers.first.map { HostName.addressKey($0.value) } : nil
   }
 }

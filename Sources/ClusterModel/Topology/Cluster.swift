@@ -184,9 +184,7 @@ public final class Cluster: Sendable {
 
   /// The name of the datastore that replaces etcd. It is not modeled, and is assumed never to fail.
   public var datastoreName: String? {
-    // SQLite is local to one machine.
-    guard etcd.members.isEmpty,
-      stated.otherDatastore?.value != "SQLite" || controlPlaneNodes.count < 2
+    guard etcd.members.isEmpty, !stated.usesSQLite || controlPlaneNodes.count < 2
     else { return nil }
     return stated.otherDatastore?.value ?? (isOnOneMachine ? "the datastore" : nil)
   }

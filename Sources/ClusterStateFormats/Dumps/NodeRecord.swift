@@ -117,8 +117,12 @@ package struct NodeRecord {
     return build ?? system.flatMap { $0.value.hasPrefix("Talos") ? Located(.talos, $0.span) : nil }
   }
 
-  /// Whether the kubelet version ends in a commit hash, as OpenShift's do: `v1.29.11+148a389`.
+  /// Whether the node has OpenShift's operating system or label. Older releases also end the kubelet's version
+  /// in a commit hash: `v1.29.11+148a389`.
   fileprivate var isOfOpenShift: Bool {
+    let runsCoreOS = system?.value.hasPrefix("Red Hat Enterprise Linux CoreOS") == true
+    if runsCoreOS || labels["node.openshift.io/os_id"] != nil { return true }
+
     let build = kubelet?.value.split(separator: "+").dropFirst().first ?? ""
     return build.count >= 7 && build.allSatisfy(\.isHexDigit)
   }

@@ -17,10 +17,21 @@ package enum Kubeconfig {
 
   /// Returns the server address of the current context's cluster.
   package static func server(in root: DataNode) -> Located<String>? {
+    currentCluster(in: root)?.located("server")
+  }
+
+  /// Returns whether a client verifies the serving certificate against the server address.
+  package static func verifiesServer(in root: DataNode) -> Bool {
+    let cluster = currentCluster(in: root)
+    return cluster?["tls-server-name"] == nil
+      && cluster?["insecure-skip-tls-verify"]?.bool() != true
+  }
+
+  private static func currentCluster(in root: DataNode) -> DataNode? {
     let context = named(root["current-context"]?.text, in: root["contexts"])?["context"]
     let clusters = root["clusters"]
     let cluster = named(context?["cluster"]?.text, in: clusters) ?? clusters?.item(0)
-    return cluster?["cluster"]?.located("server")
+    return cluster?["cluster"]
   }
 
   /// Returns whether the file name or the user name identifies a kubelet's kubeconfig.

@@ -22,7 +22,9 @@ package enum ComponentConfigFormat: Format {
     ReadResult(input, detect: detect(input), isRunnable: true) { root, facts in
       if root["kind"]?.text == "Config", Kubeconfig.isOfKubelet(input) {
         guard let server = Kubeconfig.server(in: root) else { return nil }
-        return [.kubeletFragment(asking: server, .componentConfig)]
+        var part = ClusterFragment.kubeletFragment(asking: server, .componentConfig)
+        part.stated.kubeletVerifiesServer = Kubeconfig.verifiesServer(in: root)
+        return [part]
       }
       guard let kind = root["kind"]?.text, ComponentConfigReader.kinds.contains(kind) else {
         return nil

@@ -9,7 +9,17 @@ extension DescribedCluster {
   mutating func takeEtcdOnlyMachines() -> [MachineRow] {
     guard topology?.value == .stacked, let members = lists[.members], let nodes = lists[.nodes]
     else { return [] }
-    // This applies only to one list with roles: `nodes: [{role: master}, {role: etcd}]`.
+
+    // Members that are counted only in sites without a node cannot be the stacked ones.
+    let areInOtherSites = members.machines.allSatisfy { member in
+      nodes.machines.allSatisfy { $0.domains.differ(from: member.domains) }
+    }
+    if areInOtherSites, !members.namesMachines, !nodes.machines.isEmpty {
+      lists[.members] = nil
+      return members.machines
+    }
+
+    // Otherwise this applies only to one list with roles: `nodes: [{role: master}, {role: etcd}]`.
     let areInSameList = members.span == nodes.span
     guard areInSameList else { return [] }
 

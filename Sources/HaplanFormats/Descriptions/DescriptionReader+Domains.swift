@@ -180,6 +180,9 @@ extension DescriptionReader {
   /// as a typo.
   private static func isCountInPlace(_ field: Entry) -> Bool {
     guard let number = field.value.number, (0...9).contains(number) else { return false }
+    // A third site is often named after its purpose.
+    if KeyTerms(field.key.text)?.hasOnly(.witness) == true { return true }
+
     return !KeyTerms.isKnown(field.key.text) && !HarmlessKeys.contains(field)
       && KeyTerms.corrected(field.key.text) == nil
   }

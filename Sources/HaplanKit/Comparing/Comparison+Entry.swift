@@ -41,7 +41,8 @@ extension Comparison {
 
       // Beside a regression, a note that excuses other figures would read as if it excused that one.
       let isWorse = facts.contains { $0.direction == .worse }
-      notices = Self.notices(from: before, to: after, newlyStated: isWorse ? [] : figures.newlyStated)
+      notices = Self.notices(
+        from: before, to: after, newlyStated: isWorse ? [] : figures.newlyStated)
     } else if let before {
       facts = lossesOfRemoved(before)
     }
@@ -190,8 +191,19 @@ extension Comparison {
     var notices: [String] = []
     if !newlyStated.isEmpty {
       notices.append(
-        "this change states \(Words.listed(newlyStated.map(\.noun))) for the first time, so the figures "
-          + "that drop as a result are not regressions")
+        "this change states \(Words.listed(newlyStated.map(\.noun))) for the first time, so a figure that "
+          + "drops as a result counts only as changed")
+    }
+
+    let changedGroups = after.stated.uncheckedGroups.filter { group in
+      !before.stated.uncheckedGroups.contains {
+        $0.name.value == group.name.value && $0.hosts == group.hosts
+      }
+    }
+    for group in changedGroups.map({ Visible.text($0.name.value) }) {
+      notices.append(
+        "the hosts of group \(group) have changed, and were not compared; if it is a control plane, declare "
+          + "a cluster with `control-plane-group: \(group)` in .haplan.yaml")
     }
 
     let starting = after.membersStartingAsNew(addedSince: before)

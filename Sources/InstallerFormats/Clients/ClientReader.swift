@@ -163,9 +163,11 @@ package enum ClientReader {
       address($0["cluster"]?.located("server"))
     }
     let name = input.file.name
-    return APIClient(
+    var client = APIClient(
       .kubeconfig,
       name: name.hasSubstring("kubeconfig") ? name : "kubeconfig \(name)",
       setting: "server", servers: ([current] + all).uniqued(by: \.value))
+    client.verifiesAddress = Kubeconfig.verifiesServer(in: root)
+    return client
   }
 }

@@ -10,7 +10,9 @@ package enum ClusterAPIFormat: Format {
   package static func detect(_ input: FormatInput) -> Detection {
     let outline = input.outline
     let isOurs = outline.has(anyGroup: [ClusterAPIObject.controlPlaneGroup, ClusterAPIObject.group])
-    if isOurs { return .certain }
+    if isOurs || ClusterAPIObject.hostedKinds.contains(where: { outline.has(kind: $0) }) {
+      return .certain
+    }
     return outline.has(kind: "List") || input.matches(Kustomization.signature) ? .possible : .none
   }
 
@@ -24,7 +26,11 @@ package enum ClusterAPIFormat: Format {
         + (input.matches(Kustomization.signature)
           ? Kustomization.patches(in: root, of: input.file) : [])
     }
-    var result = ClusterAPIReader(documents, in: input).result
+    let reader = ClusterAPIReader(documents, in: input)
+    var result = reader.result
+    if !input.isNamed, let count = reader.countOfTemplate {
+      result.template = InputProblem("this file is a template; render it first", count)
+    }
     // Embedded commands and files contain cloud-init templates, so only a syntax error shows that
     // the manifest itself is a template.
     result.addSyntaxProblems(of: input, detect: detect(input), documents: [])

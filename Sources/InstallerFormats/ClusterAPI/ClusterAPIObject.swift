@@ -8,6 +8,16 @@ package struct ClusterAPIObject {
   /// The API group of control planes.
   package static let controlPlaneGroup = "controlplane.cluster.x-k8s.io/"
   static let infrastructureGroup = "infrastructure.cluster.x-k8s.io/"
+  /// The API group of HyperShift's control plane, to which a Cluster can refer.
+  private static let hyperShiftGroup = "hypershift.openshift.io/"
+
+  /// The control planes whose components run in another cluster or as a managed service. The providers for
+  /// Azure, GCP and OCI define theirs in the infrastructure group.
+  static let hostedKinds: Set<String> = [
+    "K0smotronControlPlane", "KamajiControlPlane", "HostedControlPlane", "NestedControlPlane",
+    "AWSManagedControlPlane", "AzureManagedControlPlane", "AzureASOManagedControlPlane",
+    "GCPManagedControlPlane", "OCIManagedControlPlane", "ROSAControlPlane",
+  ]
 
   let node: DataNode
   /// The name as written. A placeholder works as a name within one file.
@@ -27,7 +37,9 @@ package struct ClusterAPIObject {
       let kind = node["kind"], kind.kind == .scalar
     else { return nil }
     apiVersion = version.text
-    let groups = [Self.group, Self.controlPlaneGroup, Self.infrastructureGroup]
+    let groups = [
+      Self.group, Self.controlPlaneGroup, Self.infrastructureGroup, Self.hyperShiftGroup,
+    ]
     guard groups.contains(where: apiVersion.hasPrefix) else { return nil }
     self.node = node
     self.kind = kind.text
@@ -49,8 +61,9 @@ package struct ClusterAPIObject {
 
   var isCluster: Bool { kind == "Cluster" && apiVersion.hasPrefix(Self.group) }
   var isControlPlane: Bool {
-    apiVersion.hasPrefix(Self.controlPlaneGroup) && kind.hasSuffix("ControlPlane")
+    isHosted || apiVersion.hasPrefix(Self.controlPlaneGroup) && kind.hasSuffix("ControlPlane")
   }
+  var isHosted: Bool { Self.hostedKinds.contains(kind) }
   var isInfrastructure: Bool {
     apiVersion.hasPrefix(Self.infrastructureGroup) && kind.hasSuffix("Cluster")
   }

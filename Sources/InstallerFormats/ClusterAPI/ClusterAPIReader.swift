@@ -118,6 +118,22 @@ struct ClusterAPIReader {
     return result
   }
 
+  /// The location of the first node count, if the name and the count of every cluster are placeholders. A GitOps
+  /// tool may substitute only the name, so that alone makes no template.
+  var countOfTemplate: Span? {
+    let counts =
+      objects.controlPlanes.map { (name: $0.rawName, count: $0.spec?["replicas"]) }
+      + objects.clusters.compactMap { cluster in
+        cluster.spec?["topology"].map {
+          (name: cluster.rawName, count: $0["controlPlane"]?["replicas"])
+        }
+      }
+    let areAllOpen = counts.allSatisfy { name, count in
+      Placeholder.isUnknown(name) && count.map { Placeholder.isUnknown($0.text) } == true
+    }
+    return areAllOpen ? counts.first?.count?.span : nil
+  }
+
   /// Returns the control plane that a Cluster refers to, or else the only one in the file.
   private func controlPlane(of cluster: ClusterAPIObject) -> ClusterAPIObject? {
     let reference = cluster.spec?["controlPlaneRef"]

@@ -15,20 +15,13 @@ struct ControlPlaneReader {
   let kind: String
   let listsArguments: Bool
 
-  /// The kinds whose components run in another cluster or as a managed service.
-  private static let hostedKinds: Set<String> = [
-    "K0smotronControlPlane", "KamajiControlPlane", "HostedControlPlane", "NestedControlPlane",
-    "AWSManagedControlPlane", "AzureManagedControlPlane", "AzureASOManagedControlPlane",
-    "GCPManagedControlPlane", "OCIManagedControlPlane", "ROSAControlPlane",
-  ]
-
   static func read(
     _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
   ) {
     let reader = ControlPlaneReader(
       facts: facts, place: object.place, base: facts.nameOrDefault(object.node), kind: object.kind,
       listsArguments: object.listsArguments)
-    guard !hostedKinds.contains(object.kind) else {
+    guard !object.isHosted else {
       part.stated.managedProvider = Located(object.kind, object.place)
       part.kubernetesVersion = facts.fact(
         object.spec?["version"], "version", topic: .distributionVersion)

@@ -322,8 +322,13 @@ package struct K3sReader {
   private mutating func addSQLite(to part: inout ClusterFragment, at span: Span) {
     part.flagSets = K3sDefaults.sqlite(at: span)
     part.endpointPolicy = Located(.local, span)
-    addMissingFact(
-      "the datastore is SQLite if this is a k3s server that no other server joins", span)
+
+    var doubt = MissingFact(
+      about: "cluster", topic: .datastore,
+      message: "the datastore is SQLite if this is a k3s server that no other server joins",
+      span: span)
+    doubt.appliesOnlyToSingleNode = true
+    part.missingFacts.append(doubt)
   }
 
   /// Reads `datastore-endpoint`, which is a list of etcd URLs or a database.

@@ -118,6 +118,25 @@ struct KindReader {
     part.endpoint = Located("\(host):\(StandardPort.apiServer)", span)
   }
 
+  /// Returns the version of the kubeadm config that kind generates, if a patch has another one and so matches
+  /// nothing (pkg/cluster/internal/kubeadm/config.go).
+  private static func generatedVersion(ifNot patchVersion: String, for release: Located<String>?)
+    -> String?
+  {
+    guard let release = release.flatMap({ KubernetesVersion.parse($0.value) }) else {
+      // Without an image, the release depends on the version of kind.
+      return patchVersion.hasSuffix("/v1beta2") ? "newer" : nil
+    }
+
+    let firstMinorVersions = [
+      (minor: 36, "v1beta4"), (minor: 23, "v1beta3"), (minor: 15, "v1beta2"),
+    ]
+    let generated = firstMinorVersions.first { release.minor >= $0.minor }.map {
+      KubeadmKind.group + $0.1
+    }
+    return generated == patchVersion ? nil : generated
+  }
+
   /// Applies `kubeadmConfigPatches`, which are strings that contain partial kubeadm documents.
   private func readPatches(_ node: DataNode, into part: inout ClusterFragment) {
     for patch in facts.items(node["kubeadmConfigPatches"], "kubeadmConfigPatches") ?? [] {
@@ -125,14 +144,10 @@ struct KindReader {
       facts.add(parsed.problems)
       for document in parsed.documents.map(\.root)
       where document["kind"]?.text == "ClusterConfiguration" {
-        // kind generates v1beta3 since Kubernetes 1.23 (pkg/cluster/internal/kubeadm), so a v1beta2
-        // patch matches nothing.
-        let version = document.located("apiVersion")
-        let isOld =
-          part.kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }
-          .map { $0 < KubernetesVersion(major: 1, minor: 23, patch: nil) } ?? false
-        if let version, version.value.hasSuffix("/v1beta2"), !isOld {
-          facts.mark(version, .ignoredPatch(version: "\(KubeadmKind.group)v1beta3"))
+        if let version = document.located("apiVersion"),
+          let generated = Self.generatedVersion(ifNot: version.value, for: part.kubernetesVersion)
+        {
+          facts.mark(version, .ignoredPatch(version: generated))
           continue
         }
         KubeadmClusterReader.applyPatch(document, over: &part, facts: facts)

@@ -14,7 +14,7 @@ struct KubeVIPStartup {
 
   /// Earlier releases have other defaults.
   private static let firstCheckedVersion = KubernetesVersion(major: 0, minor: 5, patch: 0)
-  private static let firstVersionRequiringSubnet = KubernetesVersion(major: 1, minor: 2, patch: 0)
+  private static let firstVersionRequiringSubnet = KubernetesVersion(major: 0, minor: 9, patch: 0)
   private static let firstVersionWithOneMode = KubernetesVersion(major: 1, minor: 2, patch: 2)
 
   let container: DataNode
@@ -56,8 +56,9 @@ struct KubeVIPStartup {
   /// excerpt usually omits the arguments.
   private var showsAllSettings: Bool {
     let arguments = (container["command"]?.children ?? []).dropFirst() + list("args")
+    // A name in capitals, such as KUBERNETES_SERVICE_HOST, is a real variable rather than a placeholder.
     let areNamesKnown = list("env").allSatisfy { entry in
-      entry["name"].map { $0.isNonEmptyScalar && !Placeholder.isUnknown($0.text) } ?? false
+      entry["name"].map { $0.isNonEmptyScalar && $0.text.utf8.allSatisfy(\.isNamePart) } ?? false
     }
     return arguments.map(\.text) == ["manager"] && areNamesKnown && container["envFrom"] == nil
       && entry("config_file") == nil

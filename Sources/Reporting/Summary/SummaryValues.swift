@@ -85,4 +85,5 @@ package enum Unchecked: Hashable, Sendable {
   case webhooks(wasQueried: Bool)
   case hostedControlPlane(MissingFact)
   case template(UncheckedTemplate)
+  case group(UncheckedGroup)
 }

@@ -66,6 +66,9 @@ extension Unchecked {
     case .template(let template):
       (template.isPartlyChecked ? "parts of " : "") + Visible.text(template.path)
         + " (\(template.reason))"
+    case .group(let group):
+      "group \(Visible.text(group.name.value)) (if it is a control plane, declare a cluster with "
+        + "`control-plane-group: \(Visible.text(group.name.value))` in .haplan.yaml)"
     }
   }
 

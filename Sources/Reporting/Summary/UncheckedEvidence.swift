@@ -6,7 +6,8 @@ extension Cluster {
   /// The checks that the inputs had no evidence for. Without them, a passed check would read as if it
   /// had covered everything.
   var uncheckedEvidence: [Unchecked] {
-    stated.uncheckedTemplates.map { .template($0) } + uncheckedWhileRunning
+    stated.uncheckedTemplates.map { .template($0) } + stated.uncheckedGroups.map { .group($0) }
+      + uncheckedWhileRunning
   }
 
   /// Whether some input was collected from the API or from the machines of a running cluster.

@@ -7,6 +7,8 @@ struct ConfiguredMember {
   let invocation: Invocation
   let list: InitialCluster
   let flagSet: Int
+  /// The value of --initial-cluster-state.
+  let state: Fact<String>
   /// The member's --name, which may be unknown.
   let name: Fact<String>
   /// The cluster's member on this machine; `nil` if there is none, as before it joins.
@@ -22,6 +24,10 @@ struct ConfiguredMember {
     flagSet = set
     // The default is `DefaultName` in etcd server/embed/config.go.
     name = invocation.text("name", default: "default")
+    let isStateOmitted = invocation.flag("initial-cluster-state") == nil
+    state =
+      isStateOmitted && view.cluster.flagSets[set].format == .environmentFile
+      ? .defaulted("new") : invocation.text("initial-cluster-state", default: "new")
     member = view.cluster.etcd.members.first { member in
       let machine = member.node.map { view.cluster.nodes[$0].name }
       return invocation.machine == machine ?? member.name
@@ -31,8 +37,6 @@ struct ConfiguredMember {
   /// Whether a member list shows that the member has started. It then has data, and ignores its list. Only the
   /// list of a running cluster has IDs.
   var hasStarted: Bool { member?.id != nil && member?.isStarted == true }
-
-  var state: Fact<String> { invocation.text("initial-cluster-state", default: "new") }
 
   /// Whether the member is known to bootstrap a new cluster.
   var bootstrapsNewCluster: Bool { state.value == "new" }

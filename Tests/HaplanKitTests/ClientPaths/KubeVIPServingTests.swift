@@ -84,8 +84,16 @@ import Testing
 
   @Test func `older releases accept vip_address alone, and several modes`() throws {
     let variables = ["vip_address=10.0.0.9", "cp_enable=true", "vip_arp=true", "bgp_enable=true"]
-    #expect(try Self.check(variables, version: "v1.1.2").severities.isEmpty)
-    #expect(try Self.check(variables, version: "v1.2.0").severities == [.error])
+    #expect(try Self.check(variables, version: "v0.8.10").severities.isEmpty)
+    #expect(try Self.check(variables, version: "v0.9.0").severities == [.error])
+  }
+
+  @Test(arguments: [("KUBERNETES_SERVICE_HOST", [Severity.error]), ("\"${MODE}\"", [])])
+  func `only a placeholder as a variable's name may hide the mode`(
+    name: String, expected: [Severity]
+  ) throws {
+    #expect(
+      try Self.check([Self.address, "cp_enable=true", "\(name)=127.0.0.1"]).severities == expected)
   }
 
   @Test func `an instance for Services need not hold an address that is not the endpoint`() throws {

@@ -47,9 +47,18 @@ struct ClusterSites {
     sites.index(models, outcomes)
     let all = models.all
     var holders = EndpointHolders(files: files, clusters: all)
+    lazy var checkedHosts = HostTable(
+      all.flatMap(\.nodes).flatMap { [$0.name] + $0.addresses.map(\.value) })
+    var listedGroups: Set<Span> = []
+
     return models.replacing(
       with: all.map { cluster in
         var stated = cluster.stated
+        // Another file or entry may describe a group's hosts, and clusters may share one inventory.
+        stated.uncheckedGroups = stated.uncheckedGroups.filter { group in
+          !(group.hosts + group.addresses).contains(where: checkedHosts.contains)
+            && listedGroups.insert(group.name.span).inserted
+        }
         stated.site = sites.site(of: cluster)
         var input = options.commandInput
         if all.count > 1 {

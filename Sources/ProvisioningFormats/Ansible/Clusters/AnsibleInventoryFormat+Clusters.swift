@@ -38,6 +38,7 @@ extension AnsibleInventoryFormat {
         // Existing baselines may still refer to the cluster by its file name.
         part.stated.formerName = ClusterName(PathName.stem(input.file.name))
       }
+      part.stated.uncheckedGroups = cluster.reader.otherControlPlaneGroups
       result.parts.append(part)
       result.problems += cluster.reader.problems
     }

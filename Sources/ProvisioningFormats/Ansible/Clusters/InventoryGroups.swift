@@ -38,6 +38,8 @@ package struct InventoryGroups {
   private static let kubernetesPrefixes = [
     "kubernetes", "kube", "k8s", "k3s", "rke2", "rke", "k0s",
   ]
+  /// The installers that appear in a group's name, and whose inventories haplan does not read.
+  private static let otherInstallers = ["talos", "openshift", "okd", "microk8s"]
   /// The words that mark a separate group for the first node.
   private static let firstNodeWords: Set<Substring> = [
     "first", "initial", "init", "primary", "main", "bootstrap", "seed", "lead", "leader",
@@ -85,8 +87,43 @@ package struct InventoryGroups {
       || owner(ofControlPlane: name) != nil
   }
 
+  /// Whether a name such as `first_node` or `seed_node` means the node that starts the cluster. The plural,
+  /// as in `primary_nodes`, may be workers.
+  static func isFirstNode(_ name: String) -> Bool {
+    baseGroupName(name) == "node" && words(in: name).contains { firstNodeWords.contains($0[...]) }
+  }
+
+  /// Returns whether a group that no cluster uses looks like a control plane all the same.
+  static func suggestsControlPlane(_ name: String, in inventory: Inventory) -> Bool {
+    let isExcluded =
+      RoleWords.namesOtherProduct(name) || ansibleControlNodeNames.contains(baseGroupName(name))
+    if isExcluded { return false }
+
+    let words = words(in: name)
+    let namesInstaller = words.contains(where: (kubernetesPrefixes + otherInstallers).contains)
+    let role = words.last ?? ""
+    if isFirstNode(name) || namesInstaller && (namesControlPlane(role) || k3sServers.contains(role))
+    {
+      return true
+    }
+
+    // Beside a database, a group that is only called `masters` is likely to be the database's.
+    let mayBeDatabase =
+      baseGroupName(name).hasPrefix("master")
+      && inventory.groups.contains {
+        namesDatabaseRole($0.name)
+      }
+    return isControlPlane(name) && (namesInstaller || !mayBeDatabase)
+  }
+
+  private static func namesDatabaseRole(_ name: String) -> Bool {
+    RoleWords.namesOtherProduct(name) || ["replica", "replicas"].contains(name)
+  }
+
   static func isWorkers(_ name: String) -> Bool {
-    workers.contains(name) || namesWorkers(baseGroupName(name))
+    if isFirstNode(name) { return false }
+
+    return workers.contains(name) || namesWorkers(baseGroupName(name))
       || name.hasSubstring("worker") && words(in: name).contains(where: kubernetesPrefixes.contains)
         && namesWorkers(words(in: name).last ?? "")
   }
@@ -267,8 +304,7 @@ package struct InventoryGroups {
     }
     // Patroni and Vitess run etcd too. They have replicas where Kubernetes has workers.
     let isDatabase = inventory.groups.map(\.name).contains { name in
-      let isForeign = RoleWords.namesOtherProduct(name) || ["replica", "replicas"].contains(name)
-      return isForeign
+      Self.namesDatabaseRole(name)
         && (workers.isEmpty || inventory.hosts(of: name).contains { hosts.contains($0.value) })
     }
     return !etcd.isEmpty && !isDatabase

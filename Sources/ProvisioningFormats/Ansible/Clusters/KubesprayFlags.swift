@@ -86,7 +86,9 @@ extension KubesprayReader {
         continue
       }
       for entry in mapping.entries { facts.reportDashes(entry.key, name) }
-      let flags = mapping.entries.compactMap { argument($0.key, $0.value) }
+      // Ansible keeps the last value of a repeated key.
+      let entries = mapping.entries.reversed().uniqued(by: \.key.text).reversed()
+      let flags = entries.compactMap { argument($0.key, $0.value) }
       for flag in flags { repetition(of: flag, component)?.report(in: &part) }
       if !flags.isEmpty {
         add(flags, component, .mapping(stringsOnly: false), at: variable.nameSpan)

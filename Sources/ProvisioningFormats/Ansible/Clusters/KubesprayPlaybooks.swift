@@ -90,15 +90,36 @@ extension KubesprayReader {
       return part.stated.guesses.append(Located(assumption, source.span))
     }
 
-    // A condition that was not evaluated may exclude the workers.
-    guard installed.isDisjoint(with: part.stated.workerNames), playbooks.buildOneCluster else {
+    // A play outranks a group's name, unless a condition that was not evaluated may exclude the workers.
+    let allHosts = Set(inventory.groups.flatMap(\.hosts).map(\.value))
+    let doubtful = installed.subtracting(playbooks.certainControlPlaneHosts(among: allHosts))
+    guard doubtful.isDisjoint(with: part.stated.workerNames) else { return }
+
+    // Without a command that starts one cluster, a group with a name of its own may be another cluster.
+    let firstNodes = known(inventory.groups.map(\.name).filter(InventoryGroups.isFirstNode)).map(
+      \.value)
+    let areAllOfThisCluster = installed.isSubset(
+      of: controlPlaneNames.union(part.stated.workerNames).union(firstNodes))
+    let initializers = initializerCount(of: playbooks)
+    guard playbooks.hasJoin, initializers == 1 || initializers == 0 && areAllOfThisCluster else {
       return
     }
+
     let own = inventory.groups.filter { group in
       !["all", "ungrouped"].contains(group.name) && !group.hosts.isEmpty
         && inventory.hosts(of: group.name).allSatisfy { installed.contains($0.value) }
     }
     if Set(own.flatMap(\.hosts).map(\.value)) == installed { installedGroups = own.map(\.name) }
+  }
+
+  /// Returns the number of hosts that start a new cluster. A task for a whole group is assumed to run once.
+  private func initializerCount(of playbooks: Playbooks) -> Int {
+    let groupsOfSeveral = inventory.groups.map { Set(inventory.hosts(of: $0.name).map(\.value)) }
+      .filter { $0.count > 1 }
+    let initializers = playbooks.initializingHosts.flatMap { hosts in
+      groupsOfSeveral.contains { $0.isSubset(of: hosts) } ? Array(hosts.prefix(1)) : hosts
+    }
+    return Set(initializers).count
   }
 
   /// Takes the load balancers that the playbooks set up for the complete list. More could only help.

@@ -61,12 +61,25 @@ final class Playbooks {
   /// The hosts on which a task starts a control plane, unless its condition is known to be false.
   var controlPlaneHosts: Set<String> { Set(starts.flatMap { hosts(in: $0.scope) }) }
 
-  /// Whether one host starts a cluster, and others join it. An unknown condition is assumed to select
-  /// the first host of its play.
-  var buildOneCluster: Bool {
-    let first = starts.filter { $0.command == .initializes }.map { hosts(in: $0.scope).first }
-    return Set(first).subtracting([nil]).count == 1 && starts.contains { $0.command == .joins }
+  /// The hosts that a play singles out to start a control plane, under no condition that is unknown.
+  func certainControlPlaneHosts(among allHosts: Set<String>) -> Set<String> {
+    let scopes = starts.map(\.scope).filter { !allHosts.isSubset(of: $0.hosts.names) }
+    return Set(
+      scopes.flatMap { scope in scope.hosts.names.filter { context.runs(scope, on: $0) == true } })
   }
+
+  /// The hosts of each task that starts a new cluster. An unknown condition is assumed to select the first host of
+  /// its play. RKE2 has no such command.
+  var initializingHosts: [[String]] {
+    starts.filter { $0.command == .initializes }.map { _, scope in
+      let hosts = hosts(in: scope)
+      return hosts.allSatisfy { context.runs(scope, on: $0) == true }
+        ? hosts : Array(hosts.prefix(1))
+    }
+  }
+
+  /// Whether a task makes a host join a cluster.
+  var hasJoin: Bool { starts.contains { $0.command == .joins } }
 
   private func hosts(in scope: PlayScope) -> [String] {
     scope.hosts.names.filter { context.runs(scope, on: $0) != false }

@@ -2,8 +2,11 @@ import ClusterModel
 import Syntax
 
 struct WorkersOnOneAPIServer: Rule {
+  private static let onlyPodsGrade = Grade(
+    "k0s has no separate workers", lab: .note, standard: .note, prod: .note)
+
   static let about = RuleMetadata(
-    name: "workers-on-one-api-server", category: .apiServer, grades: [.warning],
+    name: "workers-on-one-api-server", category: .apiServer, grades: [.warning, onlyPodsGrade],
     summary: "Worker nodes connect to only one of several API servers.",
     rationale: """
       Some installers point each worker at the control-plane node that it joined through. When that \
@@ -66,6 +69,8 @@ struct WorkersOnOneAPIServer: Rule {
     {
       return [violation(name, at: place, of: cluster)]
     }
+    if let place = cluster.k0sConfigWithoutBalancing { return [k0sViolation(at: place)] }
+
     return cluster.balancers.compactMap { balancer in
       guard balancer.kind == .nodeLocal, balancer.hasAllBackends,
         case .stated(let backends, let list) = balancer.backends, backends.count == 1,
@@ -82,9 +87,33 @@ struct WorkersOnOneAPIServer: Rule {
     violation.label = "workers use only 1 of \(cluster.apiServers.count) API servers"
     violation.help =
       cluster.formats.contains(.k0sctl)
-      ? "set spec.network.nodeLocalLoadBalancing.enabled to true, or set spec.api.externalAddress "
-        + "to a load balancer for all controllers"
+      ? Self.k0sHelp
       : "use node-local load balancing across all API servers, or point the workers at a load balancer"
     return violation
+  }
+
+  private func k0sViolation(at place: Span) -> Violation {
+    var violation = Violation(
+      "k0s needs load balancing for several controllers, even if each is also a worker", at: place)
+    violation.notes = [
+      "each kubelet uses its own API server, but not every API server can reach pods such as metrics-server"
+    ]
+    violation.help = Self.k0sHelp
+    violation.grade = Self.onlyPodsGrade
+    return violation
+  }
+
+  private static let k0sHelp =
+    "set spec.network.nodeLocalLoadBalancing.enabled to true, or set spec.api.externalAddress "
+    + "to a load balancer for all controllers"
+}
+
+extension Cluster {
+  /// The location of a k0sctl config whose kubelets all run on controllers, and that sets up no load balancing.
+  fileprivate var k0sConfigWithoutBalancing: Span? {
+    guard formats.contains(.k0sctl), let path = stated.kubeletPath, path.value == .everyServer,
+      !balancers.contains(where: { $0.format == .k0sctl })
+    else { return nil }
+    return path.span
   }
 }

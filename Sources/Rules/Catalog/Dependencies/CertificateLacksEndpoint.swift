@@ -8,7 +8,8 @@ struct CertificateLacksEndpoint: Rule {
     summary: "An API server's serving certificate is not valid for the control-plane endpoint.",
     rationale: """
       Clients that reach this API server through the endpoint reject its certificate. Health checks \
-      usually skip verification, so the load balancer keeps routing to it.
+      usually skip verification, so the load balancer keeps routing to it. The address in a kubeconfig \
+      counts too, unless the file sets tls-server-name.
       """,
     remedy: "Reissue the serving certificate with the endpoint among its alternative names.",
     sources: ["kubernetes.io, PKI certificates and requirements", "Go crypto/x509 VerifyHostname"],
@@ -47,19 +48,27 @@ struct CertificateLacksEndpoint: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    let cluster = view.cluster
-    let lacking = cluster.certificatesLackingEndpoint
-    guard let first = lacking.first, let host = cluster.endpointHost else { return [] }
+    view.cluster.verifiedHosts.compactMap { violation(for: $0, in: view.cluster) }
+  }
+
+  private func violation(for host: String, in cluster: Cluster) -> Violation? {
+    let lacking = cluster.certificates(lacking: host)
+    guard let first = lacking.first else { return nil }
+
+    let address =
+      host == cluster.endpointHost ? "the endpoint \(host)" : "the kubeconfig address \(host)"
     let machines = lacking.compactMap(\.machine).joined(separator: ", ")
     var violation = Violation(
-      "the serving certificate on \(machines) is not valid for the endpoint \(host), so clients "
+      "the serving certificate on \(machines) is not valid for \(address), so clients "
         + "reject it", at: first.span)
     violation.related = lacking.dropFirst().map { .init("also missing here", at: $0.span) }
     if let names = first.names, !names.isEmpty {
       violation.notes = ["it is valid for \(names.prefix(12).joined(separator: ", "))"]
     }
     violation.help = "reissue the certificate with the name \(host), and restart kube-apiserver"
-    if cluster.isEndpointUncertified { violation.grade = Self.allServersGrade }
-    return [violation]
+    if host == cluster.clientHost, cluster.isEndpointUncertified {
+      violation.grade = Self.allServersGrade
+    }
+    return violation
   }
 }

@@ -63,7 +63,7 @@ struct KubeadmKeyIgnored: Rule {
     case .ignoredPatch(let version):
       violation = Violation(
         "kind skips this patch because it generates a \(version) config", at: mark.span)
-      violation.help = "change the patch's version to \(version), or omit the version"
+      violation.help = "remove `apiVersion` from the patch, so that it matches any version"
     case .keyOfOtherVersion(let since):
       violation.help =
         since.map { "use config version \($0) or later, which added this key" }

@@ -10,7 +10,7 @@ struct KubeVIPNotServing: Rule {
     summary: "kube-vip never holds the control-plane VIP.",
     rationale: """
       kube-vip holds the control-plane VIP only if cp_enable is true, and exits at startup if it has no \
-      mode in which to announce the VIP. It also exits if vip_address has no vip_subnet (since 1.2), or \
+      mode in which to announce the VIP. It also exits if vip_address has no vip_subnet (since 0.9), or \
       if several modes are on (since 1.2.2), so a new image can break an old manifest. Clients that use \
       the VIP cannot reach the API.
       """,
@@ -20,7 +20,7 @@ struct KubeVIPNotServing: Rule {
       """,
     sources: [
       "kube-vip cmd/kube-vip.go: kubeVipManager",
-      "kube-vip pkg/kubevip/config_manager.go: CheckSubnetExists",
+      "kube-vip pkg/vip/address.go: NewConfig",
     ],
     outages: [.otherMachine],
     examples: [
@@ -78,7 +78,7 @@ struct KubeVIPNotServing: Rule {
       )
     case .noSubnet:
       (
-        "kube-vip 1.2 and later require vip_subnet with vip_address, so kube-vip exits at startup",
+        "kube-vip 0.9 and later require vip_subnet with vip_address, so kube-vip exits at startup",
         "rename vip_address to address, or set vip_subnet"
       )
     }

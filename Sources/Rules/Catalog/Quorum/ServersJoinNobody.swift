@@ -72,7 +72,7 @@ struct ServersJoinNobody: Rule {
       return peerlessMemberViolations(members)
     }
 
-    if cluster.stated.otherDatastore?.value == "SQLite" {
+    if cluster.stated.usesSQLite {
       let nodes = cluster.controlPlaneNodes.map { ($0.name, $0.span) }
       let reason = "SQLite cannot be shared between machines"
       guard let violation = separateClusters(nodes, reason: reason) else { return [] }
