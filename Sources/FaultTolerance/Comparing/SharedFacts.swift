@@ -10,7 +10,7 @@ package enum OptionalFact: CaseIterable, Sendable {
     switch self {
     case .loadBalancers: "the load balancers"
     case .failureDomains: "the failure domains"
-    case .installer: "the installer"
+    case .installer: "the installer (and so its default timings)"
     case .dependencies: "certificates or other dependencies"
     case .failureRates: "some failure rates"
     }
@@ -21,7 +21,9 @@ extension Assessment {
   /// Returns the assessment on the facts that another revision has too, and the facts that it then omits.
   ///
   /// A figure that differs between two such assessments has changed, and is not just better known.
-  package func onFacts(sharedWith other: Assessment) -> (shared: Assessment, omitted: [OptionalFact]) {
+  package func onFacts(sharedWith other: Assessment) -> (
+    shared: Assessment, omitted: [OptionalFact]
+  ) {
     var shared = confirmingFoundBalancers(listedIn: other) ?? cluster
     var omitted: [OptionalFact] = []
 
@@ -43,7 +45,9 @@ extension Assessment {
   }
 
   /// Whether the figures rest on a complete list of load balancers.
-  private var countsBalancers: Bool { if case .balancers = model.clientPath { true } else { false } }
+  private var countsBalancers: Bool {
+    if case .balancers = model.clientPath { true } else { false }
+  }
 
   /// Whether the figures assume that clients reach the API servers, because load balancers may be missing.
   private var assumesClientAccess: Bool { if case .open = model.clientPath { true } else { false } }
@@ -106,7 +110,9 @@ extension Cluster {
     let otherLevels = Set(other.places.map(\.level))
     var isAnyDropped = false
 
-    func shared(_ domains: [FailureDomain], of name: String, among peers: Machines) -> [FailureDomain] {
+    func shared(_ domains: [FailureDomain], of name: String, among peers: Machines)
+      -> [FailureDomain]
+    {
       let counterparts = peers.first { $0.name == name }.map { [$0] } ?? peers
       let kept = domains.filter { domain in
         let isPlaced = counterparts.contains { $0.domains.contains { $0.level == domain.level } }
@@ -173,7 +179,9 @@ extension Cluster {
   }
 
   private var statesEtcdTimings: Bool {
-    invocations(of: .etcd).map(etcdTiming).contains { $0.election.isStated || $0.heartbeat.isStated }
+    invocations(of: .etcd).map(etcdTiming).contains {
+      $0.election.isStated || $0.heartbeat.isStated
+    }
   }
 
   // MARK: Dependencies and rates
@@ -199,7 +207,9 @@ extension Cluster {
 
   /// Drops the failure rates of the classes and elements that the other revision assumes never to fail.
   fileprivate func withoutFailureRates(unknownTo other: Cluster) -> Cluster? {
-    guard let rates = stated.assumptions, let otherRates = other.stated.assumptions else { return nil }
+    guard let rates = stated.assumptions, let otherRates = other.stated.assumptions else {
+      return nil
+    }
 
     let ratedClasses = Set(otherRates.classes.keys).union(otherRates.elements.keys)
     let classes = rates.classes.filter { ratedClasses.contains($0.key) }
@@ -217,6 +227,7 @@ extension Cluster {
 extension ControllerInstance {
   fileprivate var usingLocalAPIServer: ControllerInstance {
     ControllerInstance(
-      name: name, node: node, invocation: invocation, path: .local, remoteAPIServer: remoteAPIServer)
+      name: name, node: node, invocation: invocation, path: .local, remoteAPIServer: remoteAPIServer
+    )
   }
 }

@@ -68,11 +68,14 @@ struct FigureChanges {
     from old: Assessment, to new: Assessment, withDefaultTimingsOf components: [Component] = []
   ) -> [DiffReport.Fact] {
     func figures(of assessment: Assessment) -> [ClusterFigures.Figure] {
-      let retimed = components.reduce(assessment.cluster) {
-        $0.setting($1.defaultTimingFlags, of: $1)
-      }
+      // The timings in an installer's config apply to its nodes, however many there are.
+      let lacksOnlyNodes =
+        assessment.cluster.controlPlaneNodes.isEmpty && assessment.cluster.etcd.topology != nil
+      let timed = lacksOnlyNodes ? assessment.supposed ?? assessment : assessment
+      let retimed = components.reduce(timed.cluster) { $0.setting($1.defaultTimingFlags, of: $1) }
+
       return ClusterFigures.tolerances(of: assessment)
-        + ClusterFigures.times(of: components.isEmpty ? assessment : Assessment(retimed))
+        + ClusterFigures.times(of: components.isEmpty ? timed : Assessment(retimed))
     }
     return changes(from: figures(of: old), to: figures(of: new))
   }

@@ -197,7 +197,7 @@ struct FactChanges {
       return times[0] == times[1] ? nil : "\(title): \(times[0]) → \(times[1])"
     }
     if let fact = rest(after: unknownPrefix) {
-      return (new == nil ? "now known: " : "now unknown: ") + fact
+      return (new == nil ? "now known: " : "now unknown: ") + ShownFacts.noun(ofUnknown: fact)
     }
     if let label = rest(after: stoppedByPrefix) {
       let type = FailureClass(String(label.prefix { $0 != ":" }))
@@ -220,7 +220,9 @@ struct FactChanges {
     case _ where key.service == nil: return "\(subject): \(change(absent: "unknown"))"
     // A component type that cannot cause an outage has no recorded figure.
     default:
-      return "\(Words.plural(of: FailureClass(subject))) that can be lost: \(change(absent: "any"))"
+      let type = FailureClass(subject)
+      let absent = if case .domain = type { "not stated" } else { "any" }
+      return "\(Words.plural(of: type)) that can be lost: \(change(absent: absent))"
     }
   }
 

@@ -81,6 +81,19 @@ struct ShownFacts {
 
   // MARK: Other facts
 
+  /// Returns the noun for a recorded unknown, such as `cluster front-door` or `node:m1 zone`.
+  static func noun(ofUnknown recorded: String) -> String {
+    let about = recorded.prefix { $0 != " " }
+    let fact = String(recorded.dropFirst(about.count + 1))
+    let nouns: [MissingFact.Topic: String] = [
+      .clientAccess: "load balancer", .nodeCount: "number of control-plane nodes",
+      .members: "etcd members",
+      .etcdEndpoints: "value of --etcd-servers", .datastore: "etcd topology", .vip: "VIP",
+    ]
+    let owner = about.split(separator: ":").dropFirst().first.map { " of \($0)" } ?? ""
+    return "the \(MissingFact.Topic(rawValue: fact).flatMap { nouns[$0] } ?? fact)\(owner)"
+  }
+
   /// Returns a recorded unavailability as the table prints it, or `nil` if it omits that service's.
   func availability(_ recorded: String, of service: Service?) -> String? {
     guard let share = Double(recorded), (0...1).contains(share), !isJSON else { return recorded }

@@ -37,8 +37,11 @@ import Testing
     #expect(better.status == 0)
     #expect(try facts(better)["tolerance/api-write/zone"] == ["0", "1", "better"])
     let text = try Haplan.run(["diff", "old.yaml", "new.yaml"], cwd: directory.url)
-    // The headlines already say what the figures would.
-    #expect(text.stdout.hasPrefix("prod (worse)\n  before: ") && !text.stdout.contains("→"))
+    // The figure that gets worse is the reason, and the others would only repeat the headlines.
+    #expect(text.stdout.hasPrefix("prod (worse)\n  before: "))
+    #expect(
+      text.stdout.contains("worse   zones that can be lost") && text.stdout.count { $0 == "→" } == 1
+    )
     #expect(text.stdout.contains("new     warning[two-zone-control-plane] new.yaml:"))
     let markdown = try Haplan.run(
       ["diff", "-o", "markdown", "old.yaml", "new.yaml"], cwd: directory.url)

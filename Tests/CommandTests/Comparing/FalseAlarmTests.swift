@@ -97,7 +97,9 @@ import Testing
 
     let result = try diff(from: unlabeled, to: labeled)
     #expect(result.status == status, "\(result.stdout)")
-    #expect(result.stdout.contains("worse   single points") == (status == 1))
+    // The label makes no figure worse, but it can reveal a fault.
+    #expect(!result.stdout.contains("worse"))
+    #expect(result.stdout.contains("lab (new finding)") == (status == 1))
     // A single node has no redundancy that the missing label could hide.
     #expect(try diff(from: labeled, to: unlabeled).status == status)
   }

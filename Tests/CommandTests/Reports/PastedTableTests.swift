@@ -84,7 +84,7 @@ import Testing
   func `a sound spec writes nothing to standard error`(etcd: String) throws {
     let spec = "controlPlane: {count: 3}\netcd: \(etcd)\nloadBalancers: {count: 2, vip: 10.9.0.9}\n"
     let result = try run("table", on: spec)
-    #expect(result.stderr.isEmpty && result.stdout.contains("No findings."), "\(result)")
+    #expect(result.stderr.isEmpty && !result.stdout.contains("Findings"), "\(result)")
   }
 
   @Test func `a single etcd member needs no caveat about endpoints`() throws {

@@ -62,7 +62,9 @@ import Testing
     try directory.write("d.md", "Above 1\r\n\r\n\(text)\nBelow 2\n")
     let stale = try Haplan.run(["table", "--check", "d.md", "two-zones.yaml"], cwd: directory.url)
     #expect(stale.status == 1)
-    #expect(stale.stderr.contains("cluster two-zones: zone: 0 of 2 → 0 of 1"), "\(stale.stderr)")
+    #expect(
+      stale.stderr.contains("cluster two-zones: zones that can be lost: 0 of 2 → 0 of 1"),
+      "\(stale.stderr)")
     #expect(
       stale.stderr.hasSuffix(
         "haplan: to update it, run: haplan table --update d.md two-zones.yaml\n"))
@@ -87,7 +89,9 @@ import Testing
     let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("schedulerTakeover") })
     try directory.write("ha.md", text.replacing("\(line)\n", with: ""))
     let fresh = try table("--check", directory.file("ha.md").path)
-    #expect(fresh.status == 0 && fresh.stderr.contains("now known: schedulerTakeover"), "\(fresh)")
+    #expect(
+      fresh.status == 0 && fresh.stderr.contains("failover of the scheduler: unknown → 13"),
+      "\(fresh)")
     let report = try table("-o", "json").stdout
     let key = try #require(report.split(separator: "\n").first { $0.contains("\"conditions\"") })
     try directory.write("ha.json", report.replacing("\(key)\n", with: ""))
@@ -113,7 +117,9 @@ import Testing
     let directory = try TemporaryDirectory()
     let file = try directory.write("ha.md", try table("-o", "markdown").stdout).path
     let stale = try table("--check", file, of: Self.other)
-    #expect(stale.stderr.contains("cluster prod: zone: 1 of 3 → 0 of 2\n"), "\(stale.stderr)")
+    #expect(
+      stale.stderr.contains("cluster prod: zones that can be lost: 1 of 3 → 0 of 2\n"),
+      "\(stale.stderr)")
   }
 
   /// COLUMNS is unset, as in a pipe.
