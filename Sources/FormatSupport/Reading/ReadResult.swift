@@ -18,6 +18,9 @@ package struct ReadResult: Sendable {
   /// The problem to report if the file is a template that must be rendered first. A directory scan
   /// counts the file as skipped instead. Whatever could be read is in `parts`.
   package var template: InputProblem?
+  /// The location of the node count, if that and the cluster's name are both placeholders. A scan takes such a
+  /// file for a template, although it can be read.
+  package var blankCount: Span?
   /// The reasons why documents were skipped, for `--verbose`.
   package var notes: [String] = []
   /// The messages for standard error about slips that limit no result.
@@ -113,6 +116,7 @@ package struct ReadResult: Sendable {
     isRecognized = isRecognized || other.isRecognized
     exceedsLimit = exceedsLimit || other.exceedsLimit
     if template == nil { template = other.template }
+    if blankCount == nil { blankCount = other.blankCount }
     notes += other.notes
     notices += other.notices
   }

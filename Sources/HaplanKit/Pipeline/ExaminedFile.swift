@@ -17,8 +17,10 @@ final class ExaminedFile {
   let isNamed: Bool
   /// The scanned directory; `nil` if the file was passed by name or is listed under `clusters`.
   let root: String?
-  /// Whether the file is the top-level README.
+  /// Whether the file is the top-level README, or the scan has found nothing better.
   private let isFront: Bool
+  /// Whether an entry under `clusters` covers the file.
+  private let isDeclared: Bool
   private let groups: DeclaredGroups?
   /// The reason why the file is not text, if it is not.
   private(set) lazy var unreadableProblem = FileReading.unreadableProblem(file)
@@ -31,6 +33,7 @@ final class ExaminedFile {
     file = listed.file
     self.isFront = isFront
     self.groups = groups
+    isDeclared = use != nil
     isNamed = listed.origin == .named || isStrict
     root = use?.isListed == true ? nil : listed.origin.root.map { use?.directory ?? $0 }
     input = FormatInput(listed.file, companions: companions)
@@ -71,7 +74,8 @@ final class ExaminedFile {
       result.template = InputProblem("this file is encrypted; decrypt it first", encrypted)
     }
     if result.isRecognized, !isNamed, result.template == nil {
-      result.template = Self.template(input, result)
+      result.template = Self.template(
+        input, result, blankCount: isFront || isDeclared ? nil : result.blankCount)
     }
     return (result, encrypted != nil)
   }
@@ -110,9 +114,11 @@ final class ExaminedFile {
     return ByteSearch.contains("ENC[AES256_GCM", in: line)
   }
 
-  /// Returns a problem if a scanned file is a template, based on its path or on a syntax error at a
-  /// template expression.
-  private static func template(_ input: FormatInput, _ result: ReadResult) -> InputProblem? {
+  /// Returns a problem if a scanned file is a template, based on its path, on a syntax error at a
+  /// template expression, or on a `blankCount`.
+  private static func template(_ input: FormatInput, _ result: ReadResult, blankCount: Span?)
+    -> InputProblem?
+  {
     let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
     let place =
       TemplateScan.isName(input.file.name) || isInHelmChart(input)
@@ -121,7 +127,9 @@ final class ExaminedFile {
       : result.problems.compactMap(\.span).compactMap {
         TemplateScan.line(of: $0, in: input.file)
       }.first
-    return place.map { InputProblem("this file is a template; render it first", $0) }
+    return (place ?? blankCount).map {
+      InputProblem("this file is a template; render it first", $0)
+    }
   }
 
   /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a

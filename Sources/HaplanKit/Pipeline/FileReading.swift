@@ -90,6 +90,7 @@ struct FileReading: Sendable {
     if uses.isEmpty {
       readTopLevelReadme(&readings, cache: cache)
       readPagesIfAlone(&readings, cache: cache)
+      readBlankClustersIfAlone(&readings, cache: cache)
     }
     return readings
   }
@@ -140,6 +141,15 @@ struct FileReading: Sendable {
     guard readings.allSatisfy({ $0.documents.isEmpty && $0.unrendered.isEmpty }) else { return }
     for index in readings.indices
     where readings[index].origin != .named && PathName.isPage(readings[index].file.name) {
+      readAsNamed(&readings, index, cache: cache)
+    }
+  }
+
+  /// Reads Cluster API templates as clusters, if the scan found no others that they would crowd out.
+  private static func readBlankClustersIfAlone(_ readings: inout [FileReading], cache: FileCache) {
+    guard readings.allSatisfy(\.documents.isEmpty) else { return }
+    for index in readings.indices
+    where readings[index].unrendered.contains(where: { $0.part.format == .clusterAPI }) {
       readAsNamed(&readings, index, cache: cache)
     }
   }

@@ -28,9 +28,7 @@ package enum ClusterAPIFormat: Format {
     }
     let reader = ClusterAPIReader(documents, in: input)
     var result = reader.result
-    if !input.isNamed, let count = reader.countOfTemplate {
-      result.template = InputProblem("this file is a template; render it first", count)
-    }
+    result.blankCount = reader.countOfTemplate
     // Embedded commands and files contain cloud-init templates, so only a syntax error shows that
     // the manifest itself is a template.
     result.addSyntaxProblems(of: input, detect: detect(input), documents: [])

@@ -57,7 +57,12 @@ import Testing
         name: name, spec: "replicas: \(count)\n  machineTemplate: {}"),
     ])
     #expect(try files.haplan("check -o json .").clusters().count == (isCluster ? 2 : 1))
-    #expect(try files.haplan("check base/cluster.yaml").status != 2)
+
+    // A template is still checked if it is named, alone or declared.
+    #expect(try files.haplan("check -o json base/cluster.yaml").clusters().count == 1)
+    #expect(try files.haplan("check -o json base").clusters().count == 1)
+    try files.write(".haplan.yaml", "clusters: [{name: base, paths: [base], control-planes: 3}]\n")
+    #expect(try files.haplan("check -o json .").clusters().count == 2)
   }
 
   @Test(arguments: [

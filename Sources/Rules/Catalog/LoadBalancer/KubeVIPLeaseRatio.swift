@@ -156,7 +156,9 @@ struct KubeVIPLeaseRatio: Rule {
   private func fix(for timings: LeaseTimings, _ facts: [KubeVIPFact], in view: ClusterView) -> Fix?
   {
     let longer = view.failover.leaseChoices(correcting: .overlap, in: timings, of: nil).first
-    if let longer, let changes = changes(setting: longer, in: facts) {
+    if let longer, longer == timings.with(lease: longer.lease),
+      let changes = changes(setting: longer, in: facts)
+    {
       return Fix("raise the lease duration to \(seconds(longer.lease))s", safety: .safe, changes)
     }
 
