@@ -106,7 +106,7 @@ import Testing
       keys,
       files + [Self.addressed, (".haplan.yaml", "clusters: [{name: mill, paths: [.], \(keys)}]\n")])
     let cluster = try #require(item.cluster)
-    #expect(cluster.balancers.count == max(found, declared))
+    #expect(cluster.balancers.count == declared)
     #expect(Assessment(cluster).verdict == "survives the loss of any 1 machine")
   }
 

@@ -137,7 +137,7 @@ import Testing
     // A VIP, a VRRP peer, a listener or a name in a certificate must match in full.
     let exactAddresses = """
       BalancerDrafts BalancerDrafts+Path BalancerHosts EndpointMatcher HostReport KeepalivedAddressesDiffer
-      KeepalivedUnicastPeersIncomplete ServingNames VRRPGroup
+      KeepalivedUnicastPeersIncomplete ServingNames SharedHosts VRRPGroup
       """
     // These group entries, look for duplicates or rank misspellings.
     let groupings = """

@@ -73,7 +73,8 @@ package enum ComponentFacts {
     let file = flag.flatMap { flag in files.first { $0.id == flag.valueSpan.file } }
     let initial = flag.flatMap { InitialCluster($0, in: file) }
     let ownEntry = initial?.entries.first { $0.name.value == own.name?.value }
-    part.machineHint = part.machineHint ?? hint(of: own, listedAs: ownEntry?.urls ?? [])
+    let otherPeerURLs = (ownEntry?.urls ?? []) + urls(set, ["listen-peer-urls"], files)
+    part.machineHint = part.machineHint ?? hint(of: own, otherPeerURLs: otherPeerURLs)
 
     guard let initial else {
       // The number of members can be known even if their addresses are not.
@@ -141,15 +142,21 @@ package enum ComponentFacts {
   /// Returns the host that most of the member's URLs use, or else the member's name. The majority
   /// decides because one URL may have been copied from another member's config. A tie goes to the peer
   /// URL, because members can share a client address.
-  private static func hint(of member: MemberFact, listedAs listedURLs: [Located<String>])
-    -> Located<String>?
-  {
-    let urls = member.peerURLs + listedURLs + member.clientURLs + member.listenURLs
-    let hosts = urls.compactMap { url in
-      host(of: url.value).flatMap { HostEntry.isSpecific($0) ? place(of: $0, in: url) : nil }
+  private static func hint(of member: MemberFact, otherPeerURLs: [Located<String>]) -> Located<
+    String
+  >? {
+    func hosts(of urls: [Located<String>]) -> [Located<String>] {
+      urls.compactMap { url in
+        host(of: url.value).flatMap { HostEntry.isSpecific($0) ? place(of: $0, in: url) : nil }
+      }
     }
-    func count(_ host: Located<String>) -> Int { hosts.count { $0.value == host.value } }
-    return hosts.max { count($0) < count($1) } ?? member.name
+    let all = hosts(of: member.clientURLs + member.peerURLs + member.listenURLs + otherPeerURLs)
+    let peerHosts = hosts(of: member.peerURLs).map(\.value)
+
+    func rank(_ host: Located<String>) -> (votes: Int, peer: Int) {
+      (all.count { $0.value == host.value }, peerHosts.contains(host.value) ? 1 : 0)
+    }
+    return all.max { rank($0) < rank($1) } ?? member.name
   }
 
   /// Returns the host with its exact span if the URL appears verbatim, or else with the URL's span.

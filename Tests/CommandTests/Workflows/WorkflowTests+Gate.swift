@@ -142,7 +142,7 @@ private struct Gate {
 
     let diff = try repository.run(["diff", "--rev", "HEAD"])
     let worse = zip(repository.specs, committed).filter { $0.isWorse(than: $1) }.map(\.0.name)
-    let reported = diff.stdout.matches(of: /(\w+) \(worse\)/).map { String($0.1) }
+    let reported = diff.stdout.matches(of: /(\w+) \((?:worse|new finding)\)/).map { String($0.1) }
     try #require(reported == worse, "\(step)\n\(diff.stdout)")
     #expect(diff.status == (worse.isEmpty ? 0 : 1), "\(step)")
   }

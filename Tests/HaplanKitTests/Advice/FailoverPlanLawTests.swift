@@ -28,6 +28,8 @@ import Testing
       request.layout = setup.layout
       request.placeBalancers(2...2)
       request.assumeGoalsIfNone()
+      // Only the version shows that kubespray connects each controller to its own API server.
+      if setup.installer == .kubespray { request.kubernetesVersion = "v1.35.0" }
     }
     request.takeoverLimit = seconds * LeaseTimings.second
     request.complete(for: [setup.installer])
