@@ -26,7 +26,7 @@ import Testing
 
   private func spec(seed: Int) -> String {
     var random = SeededRandom(UInt64(seed))
-    func pick<Value>(_ values: [Value]) -> Value { values.randomElement(using: &random)! }
+    func pick<Value>(_ values: [Value]) -> Value { random.pick(values) }
 
     let layout = pick(Self.layouts)
     let path = pick(ControllerInstance.Path.allCases).rawValue

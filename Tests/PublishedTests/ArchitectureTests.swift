@@ -136,8 +136,8 @@ import Testing
       """
     // A VIP, a VRRP peer, a listener or a name in a certificate must match in full.
     let exactAddresses = """
-      BalancerDrafts BalancerDrafts+Path BalancerHosts EndpointMatcher HostReport KeepalivedAddressesDiffer
-      KeepalivedUnicastPeersIncomplete ServingNames SharedHosts VRRPGroup
+      BalancerDrafts BalancerDrafts+Holders BalancerDrafts+Path BalancerHosts EndpointMatcher HostReport
+      KeepalivedAddressesDiffer KeepalivedUnicastPeersIncomplete ServingNames SharedHosts VRRPGroup
       """
     // These group entries, look for duplicates or rank misspellings.
     let groupings = """

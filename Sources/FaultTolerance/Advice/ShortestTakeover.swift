@@ -47,7 +47,9 @@ package struct ShortestTakeover: Sendable, Equatable {
     }
 
     let step = "connect the controller manager and the scheduler to their own API server"
-    guard assessment.cluster.managingTool == .kubespray else { return "\(step) (`connectsTo: local`)" }
+    guard assessment.cluster.managingTool == .kubespray else {
+      return "\(step) (`connectsTo: local`)"
+    }
     return "\(step), as kubespray does since 2.31"
   }
 

@@ -248,7 +248,9 @@ extension Assessment {
     }
 
     // Timings that client-go rejects give no time, but no repair of them beats the shortest possible one.
-    let refused = Component.electing.filter { replicaTimings(of: $0)?.contains(where: \.isRefused) == true }
+    let refused = Component.electing.filter {
+      replicaTimings(of: $0)?.contains(where: \.isRefused) == true
+    }
     if !refused.isEmpty, case .impossible(let shortest) = model.leaseChoice(within: limit.value),
       shortest.guesses.isEmpty
     {

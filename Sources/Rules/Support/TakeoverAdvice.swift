@@ -59,9 +59,12 @@ struct TakeoverAdvice {
 
     if timings.retryPeriod < LeaseTimings.second {
       notes.append(
-        "each leader then writes its lease every \(GoDuration.format(timings.retryPeriod)) (default: 2s)")
+        "each leader then writes its lease every \(GoDuration.format(timings.retryPeriod)) (default: 2s)"
+      )
     }
-    if view.failover.memberLossMayRestartLeader(with: timings) { notes.append(Stall.restartAfterLeaderLoss) }
+    if view.failover.memberLossMayRestartLeader(with: timings) {
+      notes.append(Stall.restartAfterLeaderLoss)
+    }
     return notes
   }
 
