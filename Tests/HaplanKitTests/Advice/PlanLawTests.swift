@@ -2,12 +2,13 @@ import ClusterModel
 import FaultTolerance
 import Foundation
 import HaplanKit
-import Planning
 import Reporting
 import Rules
 import Syntax
 import TestSupport
 import Testing
+
+@testable import Planning
 
 /// `check` finds in the result of `plan` exactly what `plan` says.
 @Suite struct PlanLawTests {
@@ -58,7 +59,11 @@ import Testing
       }
       guard plan.isFeasible else {
         #expect(failsGoal || after.contains { $0.rule == "requirement-unmet" }, comment)
-        if plan.refusal == "not possible", plan.request.assumed.isEmpty {
+        if !failsGoal, plan.shortestTakeover != nil, let limit = plan.request.takeoverLimit {
+          // Only the limit on the takeover time is impossible, so `improve` may still meet the other goals.
+          let choice = Assessment(cluster).failover.leaseChoice(within: limit)
+          if case .set = choice { Issue.record("check finds \(choice): \(comment)") }
+        } else if plan.refusal == "not possible", plan.request.assumed.isEmpty {
           blocked += 1
           if case .change(_, let best, _) = Improving.answer(
             for: Assessment(cluster), surviving: [])
