@@ -62,9 +62,13 @@ package struct ChildProcess {
     process.arguments = ["-c", script, files.file("times").path] + command
     process.environment = environment
     if let directory { process.currentDirectoryURL = directory }
-    process.standardInput = try FileHandle(forReadingFrom: files.file("stdin"))
-    process.standardOutput = try FileHandle(forWritingTo: files.file("stdout"))
-    process.standardError = try FileHandle(forWritingTo: files.file("stderr"))
+
+    let input = try FileHandle(forReadingFrom: files.file("stdin"))
+    let output = try FileHandle(forWritingTo: files.file("stdout"))
+    let errors = try FileHandle(forWritingTo: files.file("stderr"))
+    (process.standardInput, process.standardOutput, process.standardError) = (input, output, errors)
+    // Foundation keeps a finished process and its files, and can crash in `run` once thousands are open.
+    defer { for handle in [input, output, errors] { try? handle.close() } }
 
     let status = try runAndWait(process)
     let stderr = try Data(contentsOf: files.file("stderr"))
