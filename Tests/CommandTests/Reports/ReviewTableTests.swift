@@ -22,7 +22,7 @@ import Testing
     (
       kubeVIP, "table",
       [
-        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 |\n",
+        "any 1 machine.**\n", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 |\n",
         "| controller manager, scheduler | 3 | 1 | 2 |",
         "13–24 s for the controller manager and the scheduler",
         "| Any 2 control-plane nodes | down: no quorum |",
@@ -134,7 +134,7 @@ import Testing
     ),
     (
       "masters: 3\netcd: {topology: stacked, heartbeatInterval: 250ms, electionTimeout: 2.5s}\n",
-      "table", ["No findings.", "| etcd (stacked) | 3 | 2 | 1 |", "2–5 s for etcd"], []
+      "table", ["| etcd (stacked) | 3 | 2 | 1 |", "2–5 s for etcd"], ["No findings"]
     ),
     (
       stacked + "loadBalancers: [{name: lb1}]\nsurvive: [1 machine]\n", "table",
