@@ -56,7 +56,7 @@ import Testing
     ("4s 2s 400ms", "local", "", "unsafe: 5s 3s 400ms"),
     ("6s 4s 800ms", "all", "", "unsafe: 17s 11s 800ms"),
     ("60s 4s 800ms", "all", "", "unsafe: 60s 11s 800ms"),
-    // That fix takes 32.42 s, and the shortest safe timings take 30 s.
+    // A takeover takes 32.42 s after the fix, and 30 s with the shortest safe timings.
     ("6s 4s 800ms", "all", "33s", "unsafe: 17s 11s 800ms"),
     ("6s 4s 800ms", "all", "32s", "unsafe: 17s 11s 500ms"),
     ("6s 4s 800ms", "all", "29s", "none"), ("6s 4s 800ms", "all", "10s", "none"),

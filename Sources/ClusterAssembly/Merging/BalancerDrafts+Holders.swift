@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A keepalived that only holds an address belongs to a proxy, and is no second route to the API servers.
+/// A keepalived that only holds an address belongs to a proxy, and does not add a route to the API servers.
 extension [BalancerDrafts.Draft] {
   /// Merges each such keepalived into the proxies on its machine, or else into a proxy that has none.
   mutating func mergeHoldersIntoProxies(endpoint: Located<String>?, machines: MachineTable) {

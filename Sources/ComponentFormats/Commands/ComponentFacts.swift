@@ -103,7 +103,7 @@ package enum ComponentFacts {
     part.members += members
     // kubeadm lists only the members that had joined so far, and a list of one is the default.
     let state = set.flag("initial-cluster-state")
-    // An environment file is no complete command line, but it is where the state would be set.
+    // An environment file does not show every flag, but it is where the state would be set.
     let isDefault = set.absence == .isDefault || set.format == .environmentFile
     let isNew = state.map { $0.text == "new" } ?? isDefault
     // A member that is missing from the list cannot start with it.

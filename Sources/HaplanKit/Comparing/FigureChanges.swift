@@ -15,7 +15,7 @@ struct FigureChanges {
   let sharedHead: Assessment
 
   /// `repairedTimings` has the components whose timings had a finding that is gone. A time that rested
-  /// on that fault is no baseline, so both revisions get the default timings for them.
+  /// on that fault cannot be compared, so both revisions get the default timings for them.
   init(from base: Assessment, to head: Assessment, repairedTimings: [Component] = []) {
     let old = ClusterFigures.evaluated(base, besides: head.cluster)
     let new = ClusterFigures.evaluated(head, besides: base.cluster)

@@ -26,7 +26,7 @@ package struct Finding: Sendable {
   package let causes: [Span]
   /// The subject and the extent of the fault.
   package var risk = Risk()
-  /// The components whose timings are at fault. Their failover times are no baseline for `diff`.
+  /// The components whose timings are at fault. `diff` does not use their failover times as a baseline.
   package var timedComponents: [Component] = []
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false

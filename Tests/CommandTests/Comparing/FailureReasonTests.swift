@@ -2,7 +2,7 @@ import CommandTestSupport
 import TestSupport
 import Testing
 
-/// `diff` says why it fails, and remarks on what it cannot judge.
+/// `diff` says why it fails, and mentions the changes that it cannot compare.
 @Suite struct FailureReasonTests {
   private func diff(from old: [String: String], to new: [String: String]) throws -> Haplan.Result {
     let files = try TemporaryDirectory()
