@@ -29,8 +29,8 @@ package struct Assembly {
   /// The clusters, in the order of their first files.
   package private(set) var clusters: [Cluster] = []
   /// The models of files that can be linted, but are too incomplete for a verdict.
-  package private(set) var fragments: [Cluster] = []
-  /// The outcome for each file that is part of a cluster or a fragment.
+  package private(set) var incompleteClusters: [Cluster] = []
+  /// The outcome for each file that is part of a cluster, complete or not.
   package private(set) var dispositions: [FileID: Disposition] = [:]
   package private(set) var exclusions: [Exclusion] = []
   /// By file: the machines that it configures.
@@ -66,15 +66,16 @@ package struct Assembly {
     var groups = Self.groups(of: candidates, named: names, options, file)
     let sources = options.attachments.withRelevantObjects
     if !sources.isEmpty {
-      let described = zip(groups, Self.fragmentRules(groups, options)).filter { $1 == nil }.map(\.0)
+      let described = zip(groups, Self.incompleteRules(groups, options)).filter { $1 == nil }.map(
+        \.0)
       let placement = ObjectPlacement(
         (described.isEmpty ? groups : described).map(\.model), documents: all,
         declared: options.declared)
       objects = PlacedObjects(sources, by: placement, file: file)
       groups = addingObjects(to: groups, named: names, options, file)
     }
-    for (group, rule) in zip(groups, Self.fragmentRules(groups, options)) {
-      record(group, fragmentRule: rule, file: file)
+    for (group, rule) in zip(groups, Self.incompleteRules(groups, options)) {
+      record(group, incompleteRule: rule, file: file)
     }
     excludeRemaining(all)
     dispositions.merge(objects.dispositions) { own, _ in own }
@@ -122,7 +123,7 @@ package struct Assembly {
   }
 
   /// Returns, for each group, the rule that denies it a verdict, or `nil` if it is a cluster.
-  private static func fragmentRules(_ groups: [Group], _ options: Options) -> [AssemblyRule?] {
+  private static func incompleteRules(_ groups: [Group], _ options: Options) -> [AssemblyRule?] {
     let complete = groups.filter { CandidateFilter.hasStatedSize($0.model) }
     let hasRealCluster = complete.contains { group in
       group.model.installer?.isThrowaway != true
@@ -136,22 +137,26 @@ package struct Assembly {
       }
       // With --control-planes, the user says that the only candidate is a cluster.
       if options.controlPlanes != nil, groups.count == 1 { return nil }
-      return CandidateFilter.fragmentRule(
+      return CandidateFilter.incompleteRule(
         for: documents, model, hasCompleteCluster: !complete.isEmpty)
     }
   }
 
   private mutating func record(
-    _ group: Group, fragmentRule: AssemblyRule?, file: @escaping @Sendable (FileID) -> SourceFile?
+    _ group: Group, incompleteRule: AssemblyRule?, file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
-    record(group.candidate.documents, in: group.model.name, fragmentRule: fragmentRule)
-    if fragmentRule == .throwaway {
+    record(group.candidate.documents, in: group.model.name, incompleteRule: incompleteRule)
+    if incompleteRule == .throwaway {
       // Only the settings are linted, since the topology of a test cluster does not matter.
       let settings = group.merged.map(CandidateFilter.withoutTopology)
-      return fragments.append(
+      return incompleteClusters.append(
         Cluster(merging: settings, name: group.model.identity, assuming: nil, file: file))
     }
-    if fragmentRule == nil { clusters.append(group.model) } else { fragments.append(group.model) }
+    if incompleteRule == nil {
+      clusters.append(group.model)
+    } else {
+      incompleteClusters.append(group.model)
+    }
     recordMachines(group.merged)
   }
 
@@ -293,13 +298,13 @@ package struct Assembly {
   }
 
   private mutating func record(
-    _ documents: [Document], in name: String, fragmentRule: AssemblyRule?
+    _ documents: [Document], in name: String, incompleteRule: AssemblyRule?
   ) {
     var guesses: [AssemblyRule: [String]] = [:]
     for document in documents.uniqued(by: \.file) {
       let earlier = dispositions[document.file]
-      if let fragmentRule {
-        dispositions[document.file] = earlier ?? Disposition(.fragment, fragmentRule)
+      if let incompleteRule {
+        dispositions[document.file] = earlier ?? Disposition(.fragment, incompleteRule)
         continue
       }
       let isShared =

@@ -1,7 +1,7 @@
 /// The named rules that decide what happens to a file. The raw values appear in the output.
 ///
 /// Files are first grouped by directory, and `LinkRules` then joins the groups. A group that fits several
-/// clusters equally well joins none. A file that is passed by name never becomes a fragment.
+/// clusters equally well joins none. A file that is passed by name is never left without a verdict.
 package enum AssemblyRule: String, CaseIterable, Sendable {
   // Rules that put a file into a cluster.
   case primary, declared, merge, sources, reference, directory
@@ -52,7 +52,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case unrelatedVIP = "unrelated-vip"
   case unused, unrecognized
 
-  // Rules that make a fragment, as `documentation` and `template` also do.
+  // Rules that make a cluster incomplete, as `documentation` and `template` also do.
   case loadBalancerOnly = "load-balancer-only"
   case roleOrModule = "role-or-module"
   case script, throwaway

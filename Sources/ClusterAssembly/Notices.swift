@@ -46,16 +46,15 @@ package enum Notices {
     return [Notice(text, rules: [.terraformCount])]
   }
 
-  /// Returns the line that lists fragments.
-  package static func line(forFragments fragments: [(path: String, rule: AssemblyRule)]) -> Notice?
-  {
-    guard !fragments.isEmpty else { return nil }
+  /// Returns the line that lists the files of incomplete clusters.
+  package static func line(forLintedOnly files: [(path: String, rule: AssemblyRule)]) -> Notice? {
+    guard !files.isEmpty else { return nil }
     let (subject, step) =
-      fragments.count == 1
+      files.count == 1
       ? ("it is", "pass the file by name") : ("they are", "pass the files by name with --merge")
     return Notice(
-      "checked \(list(fragments.map(\.path))) for mistakes only, because \(subject) not part of a "
-        + "known cluster; for a summary, \(step)", rules: fragments.map(\.rule).uniqued)
+      "checked \(list(files.map(\.path))) for mistakes only, because \(subject) not part of a "
+        + "known cluster; for a summary, \(step)", rules: files.map(\.rule).uniqued)
   }
 
   /// Returns the line for a file that several clusters could own.

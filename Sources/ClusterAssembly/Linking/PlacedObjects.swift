@@ -87,7 +87,9 @@ package struct PlacedObjects {
     let others = attachments.map(\.file.id).filter { $0 != span.file }
     let document = Document(forObjectsAt: span, path: path).adding(objects, from: others)
     let assembly = Assembly([document], options: Assembly.Options(), file: file)
-    unplaced = (assembly.clusters + assembly.fragments).filter { !$0.stated.webhooks.isEmpty }
+    unplaced = (assembly.clusters + assembly.incompleteClusters).filter {
+      !$0.stated.webhooks.isEmpty
+    }
   }
 }
 

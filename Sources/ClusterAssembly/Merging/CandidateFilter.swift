@@ -30,7 +30,7 @@ enum CandidateFilter {
 
   /// Returns the rule that makes scanned documents a fragment, or `nil` if they are a cluster.
   /// `hasCompleteCluster` says whether the scan found any cluster of known size.
-  static func fragmentRule(
+  static func incompleteRule(
     for documents: [Document], _ cluster: Cluster, hasCompleteCluster: Bool
   ) -> AssemblyRule? {
     guard areScanned(documents) else { return nil }

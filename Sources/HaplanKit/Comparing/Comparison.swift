@@ -101,7 +101,7 @@ package struct Comparison {
       var entry = entry(named: name, from: before, to: after)
       let sides = [before, after].compactMap(\.self)
       guard sides.contains(where: { described.contains(ObjectIdentifier($0)) }) else {
-        // `check` has no summary for a fragment, so only its findings and regressions are reported.
+        // `check` has no summary for an incomplete cluster, so only findings and regressions are reported.
         entry.isCounted = false
         let findings = entry.newFindings + entry.gone + entry.suppressed + entry.revealed
         return entry.isWorse || !findings.isEmpty ? entry : nil

@@ -38,7 +38,7 @@ struct ClusterChecker: Sendable {
       ? rules.filter { $0.about.category == .requirements } : rules.without(StartupFailures.rules)
   }
 
-  /// Checks the clusters and fragments in parallel. The search for a fix is slow, so only the first
+  /// Checks the models in parallel. The search for a fix is slow, so only the first
   /// `maxFixes` failing clusters get one.
   func checkModels(jobs: Int?) -> [CheckedCluster] {
     let models = reading.models
@@ -70,7 +70,7 @@ struct ClusterChecker: Sendable {
     }
   }
 
-  /// Checks the cluster or fragment at `index` in `reading.models`.
+  /// Checks the cluster at `index` in `reading.models`.
   private func check(_ cluster: Cluster, at index: Int, findsFix: Bool) -> CheckedCluster {
     let silentRules = reading.silentRules[index]
     let assessment = Assessment(cluster, rules: adviceCheck)
@@ -82,8 +82,8 @@ struct ClusterChecker: Sendable {
     view.needsOnlyErrors = needsOnlyErrors
 
     var findings = run(remainingRules(after: silentRules), in: view)
-    let isFragment = index >= reading.describedClusters.count
-    guard includesSummaries, !isFragment else {
+    let isIncomplete = index >= reading.describedClusters.count
+    guard includesSummaries, !isIncomplete else {
       return CheckedCluster(view, findings: findings, report: nil)
     }
 
@@ -110,7 +110,7 @@ struct ClusterChecker: Sendable {
   }
 }
 
-/// The result for one cluster. A fragment or a template has no report.
+/// The result for one cluster. An incomplete cluster or a template has no report.
 final class CheckedCluster: Sendable {
   let cluster: Cluster
   let findings: [Finding]

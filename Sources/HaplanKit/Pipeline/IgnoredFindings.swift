@@ -26,7 +26,7 @@ enum IgnoredFindings {
     _ documents: [Document], _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings
   ) -> Bool {
     let assembly = Assembly(documents, options: Assembly.Options()) { files[$0] }
-    return (assembly.clusters + assembly.fragments).contains { cluster in
+    return (assembly.clusters + assembly.incompleteClusters).contains { cluster in
       let view = ClusterView(
         cluster: cluster, assessment: Assessment(cluster), profile: settings.profile(of: cluster),
         files: files, namedFiles: named, offersAdvice: false)

@@ -20,7 +20,7 @@ package struct Reading: Sendable {
   /// The clusters that get a verdict.
   package let describedClusters: [Cluster]
   /// The models of scanned files that are linted, but are too incomplete for a verdict.
-  package let fragments: [Cluster]
+  package let incompleteClusters: [Cluster]
   /// For each of the `models`, the `StartupFailures` rules that found nothing.
   let silentRules: [[any Rule.Type]]
   let templates: RemainingTemplates
@@ -55,11 +55,13 @@ package struct Reading: Sendable {
   package var fileCount: Int { inputProblems.fileCount }
   var isUnrendered: Bool { inputProblems.isUnrendered }
 
-  /// The clusters, followed by the fragments.
-  package var models: [Cluster] { describedClusters + fragments }
+  /// The described clusters, followed by the incomplete ones.
+  package var models: [Cluster] { describedClusters + incompleteClusters }
 
-  /// The clusters for commands that need one. Fragments are used if there is nothing else.
-  package var clusters: [Cluster] { describedClusters.isEmpty ? fragments : describedClusters }
+  /// The clusters for commands that need one. Incomplete ones are used if there is nothing else.
+  package var clusters: [Cluster] {
+    describedClusters.isEmpty ? incompleteClusters : describedClusters
+  }
 
   /// The fragments of all documents, before they were merged into clusters.
   package var parts: [ClusterFragment] { inputs.flatMap(\.documents).map(\.part) }
@@ -174,7 +176,8 @@ extension Reading {
     return Reading(
       options: options, files: policy.files, namedFiles: list.namedFiles, freshness: list.freshness,
       sources: list.sources, describedClusters: started.models.clusters,
-      fragments: started.models.fragments, silentRules: started.silentRules, templates: templates,
+      incompleteClusters: started.models.incompleteClusters, silentRules: started.silentRules,
+      templates: templates,
       outcomes: outcomes,
       inputProblems: problems, notices: notices, testData: selected.testData,
       machines: assembled.assembly.machines, configurations: read.configurations,

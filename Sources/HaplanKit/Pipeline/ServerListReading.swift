@@ -30,7 +30,7 @@ package struct ServerListReading {
       list.problems.isEmpty ? [Cluster(merging: [list.part], name: name) { _ in file }] : []
     cluster =
       AppliedPolicy(
-        ClustersAndFragments(clusters: clusters, fragments: []), files: [file],
+        ClusterModels(clusters: clusters, incompleteClusters: []), files: [file],
         configurations: configuration.map { [file.id: $0] } ?? [:], scope: PolicyScope(), options
       ).models.clusters.first
   }

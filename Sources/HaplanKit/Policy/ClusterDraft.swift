@@ -46,7 +46,7 @@ package struct ClusterDraft {
   /// Returns whether the draft for a run without a cluster would have an entry to complete.
   static func hasEntries(in reading: Reading) -> Bool {
     reading.configurations.isEmpty
-      && (reading.fragments.contains { $0.stated.site?.entry != nil }
+      && (reading.incompleteClusters.contains { $0.stated.site?.entry != nil }
         || reading.inputs.contains { !$0.isRecognized && PathClassifier.isInventory($0.file.path) })
   }
 
@@ -117,8 +117,8 @@ package struct ClusterDraft {
       lines +=
         declared.contains(index) ? entry : commentedOut(entry, because: reasonNotToDeclare(cluster))
     }
-    for fragment in reading.fragments.prefix(Self.maxListedInventories) {
-      let entry = entry(name: fragment.name, paths: paths(of: fragment)) + ["    control-planes: N"]
+    for cluster in reading.incompleteClusters.prefix(Self.maxListedInventories) {
+      let entry = entry(name: cluster.name, paths: paths(of: cluster)) + ["    control-planes: N"]
       let reason =
         "Too incomplete for a verdict. Add these paths to a cluster, or set the node count"
       lines += commentedOut(entry, because: reason)

@@ -17,7 +17,8 @@ enum EmptyRun {
     let inventory = inventories.first
     let file = inventory?.file.id ?? first
     let isRequired =
-      options.hasRequirements || reading.fragments.contains { $0.stated.requirements != nil }
+      options.hasRequirements
+      || reading.incompleteClusters.contains { $0.stated.requirements != nil }
       || reading.configurations.values.contains(where: \.hasRequirements)
     let about = NoClusterChecked.about
     let grade = isRequired ? NoClusterChecked.requiredGrade : about.grades[0]

@@ -12,7 +12,7 @@ struct PolicyScope {
   /// Creates a scope that covers every model.
   init() {}
 
-  init(_ models: ClustersAndFragments, _ outcomes: FileOutcomes) {
+  init(_ models: ClusterModels, _ outcomes: FileOutcomes) {
     examples = outcomes.examples
     dispositions = outcomes.dispositions
     clusters = models.clusters
@@ -30,10 +30,10 @@ struct PolicyScope {
     !isIllustrative(cluster) || clusters.allSatisfy(isIllustrative)
   }
 
-  /// Returns whether the requirements apply to a fragment, which may be all there is of a real cluster.
-  func covers(fragment: Cluster) -> Bool {
+  /// Returns whether the requirements apply to an incomplete cluster, which may still be a real one.
+  func covers(incomplete cluster: Cluster) -> Bool {
     if clusters.isEmpty { return true }
-    let isThrowaway = dispositions[fragment.anchor.file]?.rule == .throwaway
-    return !isThrowaway && !examples.isSuperset(of: fragment.files)
+    let isThrowaway = dispositions[cluster.anchor.file]?.rule == .throwaway
+    return !isThrowaway && !examples.isSuperset(of: cluster.files)
   }
 }

@@ -211,7 +211,7 @@ struct Table: ClusterCommand {
     var report = TableReporter.report(
       of: reading, jobs: request.options.jobs, advises: printsAdvice)
     report.isDetailed = request.isVerbose
-    if report.clusters.isEmpty, !reading.fragments.isEmpty {
+    if report.clusters.isEmpty, !reading.incompleteClusters.isEmpty {
       Output.notice("the files describe no control plane, so there is no table")
     }
     return report

@@ -12,7 +12,7 @@ import Testing
     let (directory, reading, report) = try CheckedDirectory.check(files)
     return (
       report.problems.problems.map { String($0.path.dropFirst(directory.count + 1)) },
-      (reading.clusters + reading.fragments).flatMap(\.unevaluated).map(\.message)
+      (reading.clusters + reading.incompleteClusters).flatMap(\.unevaluated).map(\.message)
     )
   }
 

@@ -73,7 +73,7 @@ import Testing
     for item in Self.cases {
       if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster, cluster.stated.requirements == nil,
-        item.reading.fragments.isEmpty
+        item.reading.incompleteClusters.isEmpty
       else { continue }
       let headline = Assessment(cluster).verdict
       let claimed = headline.firstMatch(of: /survives? the loss of any (\d+)/).flatMap { Int($0.1) }

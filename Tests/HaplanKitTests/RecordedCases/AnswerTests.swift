@@ -107,7 +107,7 @@ import Testing
     }
     let answer =
       report.clusters.flatMap { [$0.verdict] + ($0.present.map { ["now: \($0)"] } ?? []) }
-      + reading.fragments.map { "fragment; on its own: \(Assessment($0).verdict)" }
+      + reading.incompleteClusters.map { "fragment; on its own: \(Assessment($0).verdict)" }
       + report.problems.problems.map { "problem: \($0.problem.message)" } + findings
     let members = item.files.count > 1 ? membership(reading, below: directory) : []
     return ((answer.isEmpty ? ["nothing"] : answer) + members).joined(separator: "\n")

@@ -6,7 +6,7 @@ internal import Syntax
 /// The fourth stage: the models with the requirements and the profile from the flags and
 /// `.haplan.yaml`, so that every command sees them.
 struct AppliedPolicy {
-  private(set) var models: ClustersAndFragments
+  private(set) var models: ClusterModels
   /// The files of the run, and the config files that findings can point into.
   private(set) var files: [SourceFile]
   private(set) var notices: [Notice] = []
@@ -17,7 +17,7 @@ struct AppliedPolicy {
   private var configurationIDs: [String: FileID] = [:]
 
   init(
-    _ given: ClustersAndFragments, files: [SourceFile], configurations: [FileID: Configuration],
+    _ given: ClusterModels, files: [SourceFile], configurations: [FileID: Configuration],
     scope: PolicyScope, _ options: Options
   ) {
     (self.models, self.files, self.configurations) = (given, files, configurations)
@@ -36,11 +36,11 @@ struct AppliedPolicy {
     let flags = Self.requirements(ofFlags: options)
     var result = models.all
     for (index, model) in models.all.enumerated() {
-      let isFragment = index >= models.clusters.count
-      if isFragment, !scope.covers(fragment: model) { continue }
+      let isIncomplete = index >= models.clusters.count
+      if isIncomplete, !scope.covers(incomplete: model) { continue }
 
       var added = configuredRequirements(of: model) + flags
-      if !isFragment, !added.isEmpty, !scope.covers(cluster: model) {
+      if !isIncomplete, !added.isEmpty, !scope.covers(cluster: model) {
         added = []
         notices.append(
           Notice(

@@ -6,17 +6,17 @@ internal import Syntax
 internal import SystemCalls
 
 /// The clusters of a run, and the models that are too incomplete for a verdict.
-struct ClustersAndFragments: Sendable {
+struct ClusterModels: Sendable {
   var clusters: [Cluster]
-  var fragments: [Cluster]
+  var incompleteClusters: [Cluster]
 
-  var all: [Cluster] { clusters + fragments }
+  var all: [Cluster] { clusters + incompleteClusters }
 
   /// Returns the models with each one replaced, given in the order of `all`.
-  func replacing(with models: [Cluster]) -> ClustersAndFragments {
-    ClustersAndFragments(
+  func replacing(with models: [Cluster]) -> ClusterModels {
+    ClusterModels(
       clusters: Array(models.prefix(clusters.count)),
-      fragments: Array(models.dropFirst(clusters.count)))
+      incompleteClusters: Array(models.dropFirst(clusters.count)))
   }
 }
 
@@ -25,7 +25,7 @@ struct AssembledClusters {
   /// The selected files. If none describes a control plane, one has a document for the webhooks.
   let readings: [FileReading]
   let assembly: Assembly
-  let models: ClustersAndFragments
+  let models: ClusterModels
   /// The problems that only show when files are combined.
   let problems: [InputProblem]
 
@@ -45,12 +45,13 @@ struct AssembledClusters {
       of: readings, excluding: Set(selected.exclusions.map(\.file)))
     settings.map = { Parallel.map(count: $0, jobs: options.jobs, $1) }
     assembly = Assembly(documents, options: settings) { [files = selected.files] in files[$0] }
-    let oversized = (assembly.clusters + assembly.fragments).filter(MachineLimit.isExceeded)
+    let oversized = (assembly.clusters + assembly.incompleteClusters).filter(
+      MachineLimit.isExceeded)
     problems = assembly.problems + oversized.map { MachineLimit.problem(at: $0.anchor) }
-    models = ClustersAndFragments(
+    models = ClusterModels(
       clusters: assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
         .map { StarterSpec.marking($0, files: selected.files) },
-      fragments: assembly.fragments.filter { !MachineLimit.isExceeded(by: $0) })
+      incompleteClusters: assembly.incompleteClusters.filter { !MachineLimit.isExceeded(by: $0) })
   }
 
   private static func attachments(of readings: [FileReading], excluding excluded: Set<FileID> = [])

@@ -8,7 +8,7 @@ internal import SystemCalls
 /// The last stage: the models with their certificates compared to the clock, and with the components
 /// that fail to start, so that every command treats them as down.
 struct CheckedStartup: Sendable {
-  let models: ClustersAndFragments
+  let models: ClusterModels
   /// For each model, the `StartupFailures` rules that found nothing.
   let silentRules: [[any Rule.Type]]
 
@@ -21,8 +21,9 @@ struct CheckedStartup: Sendable {
     _ policy: AppliedPolicy, webhooks: [Cluster], problems: InputProblems, named: Set<FileID>,
     _ options: Options
   ) {
-    let all = ClustersAndFragments(
-      clusters: policy.models.clusters, fragments: policy.models.fragments + webhooks)
+    let all = ClusterModels(
+      clusters: policy.models.clusters,
+      incompleteClusters: policy.models.incompleteClusters + webhooks)
     // The model itself has no clock.
     let time = options.asOf ?? System.secondsSince1970
     let clusters = all.all.map {

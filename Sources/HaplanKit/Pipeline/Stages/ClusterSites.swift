@@ -39,9 +39,9 @@ struct ClusterSites {
 
   /// Returns the models, each with its site.
   static func locating(
-    _ models: ClustersAndFragments, _ outcomes: FileOutcomes, _ read: ReadFiles, _ list: InputList,
+    _ models: ClusterModels, _ outcomes: FileOutcomes, _ read: ReadFiles, _ list: InputList,
     files: [SourceFile], _ options: Options
-  ) -> ClustersAndFragments {
+  ) -> ClusterModels {
     var sites = ClusterSites(
       list: list, configurations: read.configurations, files: files, isMerged: options.merges)
     sites.index(models, outcomes)
@@ -78,7 +78,7 @@ struct ClusterSites {
       })
   }
 
-  private mutating func index(_ models: ClustersAndFragments, _ outcomes: FileOutcomes) {
+  private mutating func index(_ models: ClusterModels, _ outcomes: FileOutcomes) {
     for input in outcomes.inputs where input.isRecognized {
       let id = input.file.id
       guard !input.documents.isEmpty || !input.objects.isEmpty || !input.clients.isEmpty,

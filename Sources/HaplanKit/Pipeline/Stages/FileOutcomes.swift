@@ -17,7 +17,7 @@ struct FileOutcomes: Sendable {
   /// The named files whose clients belong to no single cluster.
   private(set) var unplacedClients: [SourceFile] = []
   /// The files that were checked without a verdict, with the reason.
-  private(set) var fragments: [(path: String, rule: AssemblyRule)] = []
+  private(set) var lintedOnly: [(path: String, rule: AssemblyRule)] = []
   /// Whether a scan recognized files, but none of them has any facts.
   private(set) var lacksFacts = false
 
@@ -81,7 +81,7 @@ struct FileOutcomes: Sendable {
     guard !Self.belongsElsewhere.contains(disposition?.rule) else { return }
     inputs.append(reading)
     if let disposition, disposition.outcome == .fragment {
-      fragments.append((reading.file.path, disposition.rule))
+      lintedOnly.append((reading.file.path, disposition.rule))
     }
     if usage.templates.contains(id) {
       dispositions[id] = Disposition(.member, .ansibleTemplate)

@@ -27,7 +27,7 @@ extension FileOutcomes {
       notices.append(Notice("ignored \(names): \(AssemblyRule.unrecognized.reason)"))
     }
     notices += Notices.lines(for: exclusions) { assembly.dispositions[$0] != nil }
-    notices += assembly.notices + [Notices.line(forFragments: fragments)].compactMap(\.self)
+    notices += assembly.notices + [Notices.line(forLintedOnly: lintedOnly)].compactMap(\.self)
     if !unplacedClients.isEmpty {
       let paths = Notices.list(unplacedClients.map(\.path))
       notices.append(Notice("ignored \(paths): the client's address is in no single cluster"))
@@ -61,8 +61,8 @@ extension FileOutcomes {
   }
 
   /// Returns the notices about files that may describe more than was read from them.
-  func hints(besides models: ClustersAndFragments) -> [Notice] {
-    let hasModels = !models.clusters.isEmpty || !models.fragments.isEmpty
+  func hints(besides models: ClusterModels) -> [Notice] {
+    let hasModels = !models.clusters.isEmpty || !models.incompleteClusters.isEmpty
     let open = hasModels ? nil : inputs.first { !$0.notes.isEmpty }
     let lines =
       [

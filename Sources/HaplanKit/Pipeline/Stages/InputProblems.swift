@@ -16,7 +16,7 @@ struct InputProblems: Sendable {
 
   init(
     _ list: InputList, _ outcomes: FileOutcomes, _ declarations: Declarations,
-    models: ClustersAndFragments,
+    models: ClusterModels,
     files: [SourceFile], isStrict: Bool
   ) {
     let unreadable = list.unreadable + (isStrict ? list.unreadableInScan : [])

@@ -18,7 +18,7 @@ struct RemainingTemplates: Sendable {
 
   /// Adds the renderings to `cache`. With `isUnrendered`, no rule checks the documents of the inputs.
   init(
-    _ inputs: [FileReading], besides assembled: ClustersAndFragments, isUnrendered: Bool,
+    _ inputs: [FileReading], besides assembled: ClusterModels, isUnrendered: Bool,
     cache: FileCache
   ) {
     let scanned = inputs.filter { $0.origin != .named && $0.limit > .sample && $0.backup == nil }
