@@ -39,7 +39,7 @@ struct ReviewOptions: ParsableArguments {
     help:
       "Show the availability, given the fraction of time that a type is down: machine=0.004. Repeatable.",
     transform: PlanFlag.failing)
-  var assume: [(name: String, failing: Assumptions.FailureRate)] = []
+  var assume: [(name: String, failing: FailureRate)] = []
 
   /// Adds these options to a request.
   func apply(to request: inout InputRequest) {

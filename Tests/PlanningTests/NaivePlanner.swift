@@ -31,7 +31,7 @@ struct NaivePlanner {
         return
       }
       guard request.survive.allSatisfy({ survives($0, zones) }) else { return }
-      let unavailability = request.assumptions == nil ? 0 : self.unavailability(placement)
+      let unavailability = request.failureRates == nil ? 0 : self.unavailability(placement)
       if let limit = request.unavailability, unavailability > limit { return }
       let answer = Answer(cost: cost, nodes: placement.nodes, unavailability: unavailability)
       if let known = best,
@@ -205,7 +205,7 @@ struct NaivePlanner {
     if !balancerEntries.isEmpty {
       lines.append("loadBalancers: [\(balancerEntries.joined(separator: ", "))]")
     }
-    for (name, failing) in (request.assumptions?.classes ?? [:]).sorted(by: { $0.key < $1.key }) {
+    for (name, failing) in (request.failureRates?.classes ?? [:]).sorted(by: { $0.key < $1.key }) {
       if lines.last?.hasPrefix("  ") != true { lines.append("assumptions:") }
       lines.append("  \(name): {unavailability: \(failing.unavailability)}")
     }

@@ -42,7 +42,7 @@ struct PublishedTablesTests {
     request.costs = [
       "node": try #require(PlanCost("10")), "load-balancer": try #require(PlanCost("3")),
     ]
-    request.assumptions = Sample.assumptions
+    request.failureRates = Sample.failureRates
     let plan = Plan(request)
     let best = try #require(plan.best)
     #expect(best.cost == PlanCost("36"))

@@ -44,7 +44,7 @@ struct RandomRequestTests {
     for number in 0..<count {
       var request = Self.request(&generator)
       request.unavailability = nil
-      request.assumptions = nil
+      request.failureRates = nil
       let present = request.zones.map { _ in
         ZoneLoad(
           stacked: generator.below(2), dedicatedMembers: generator.below(2),
@@ -86,7 +86,7 @@ struct RandomRequestTests {
           }, service: .controlPlane, span: Sample.place))
     }
     if random.below(2) == 0 {
-      request.assumptions = Sample.assumptions
+      request.failureRates = Sample.failureRates
       if random.below(3) == 0 {
         request.unavailability = [1e-2, 6e-3, 1e-3, 1e-4][random.below(4)]
       }

@@ -23,7 +23,7 @@ enum Sample {
   }
 
   /// The unavailabilities that the published three-zone models assume.
-  static let assumptions = Assumptions(
+  static let failureRates = FailureRates(
     classes: [
       "node": .init(unavailability: 0.004, repairHours: nil),
       "etcd-member": .init(unavailability: 0.001, repairHours: nil),

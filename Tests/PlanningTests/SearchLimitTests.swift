@@ -16,7 +16,7 @@ struct SearchLimitTests {
       request.zones[index].costs["node"] = PlanCost(millionths: Int64(1_000_000 + index))
     }
     request.balancers.atLeast = 1
-    request.assumptions = Sample.assumptions
+    request.failureRates = Sample.failureRates
     request.unavailability = 1e-4
     return request
   }()

@@ -10,7 +10,7 @@ struct MachineReferences {
   /// more ways.
   init?(in documents: [Document]) {
     guard documents.count == 1, let part = documents.first?.part, part.format == .haplan,
-      part.overrides.isEmpty, part.stated.assumptions?.elements.isEmpty ?? true
+      part.overrides.isEmpty, part.stated.failureRates?.elements.isEmpty ?? true
     else { return nil }
 
     var texts = [part.endpoint?.value, part.stated.declaration?.endpoint?.value]

@@ -93,7 +93,7 @@ struct ClusterBuilder {
     facts.nodeLabels = nodeLabels
     facts.levels = declaredLevels
     facts.requirements = resolveRequirements()
-    facts.assumptions = strongest { $0.part.stated.assumptions }
+    facts.failureRates = strongest { $0.part.stated.failureRates }
     facts.kubeletPath = kubeletPathFromConfigs() ?? strongest { $0.part.stated.kubeletPath }
 
     for document in documents { facts.append(listsOf: document.part.stated) }

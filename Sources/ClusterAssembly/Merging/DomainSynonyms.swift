@@ -20,7 +20,7 @@ struct DomainSynonyms {
       domains.contains { DomainType.canonicalName(of: $0.level) != $0.level }
     }
     return !part.stated.dependencies.isEmpty || !part.stated.webhooks.isEmpty
-      || part.stated.assumptions != nil || part.nodes.contains { hasSynonym($0.domains) }
+      || part.stated.failureRates != nil || part.nodes.contains { hasSynonym($0.domains) }
       || part.members.contains { hasSynonym($0.domains) }
       || part.balancers.contains { hasSynonym($0.domains) }
   }
@@ -31,7 +31,7 @@ struct DomainSynonyms {
     let replicas =
       part.stated.dependencies.flatMap(\.replicas)
       + part.stated.webhooks.flatMap { $0.replicas ?? [] }
-    let rates = part.stated.assumptions?.classes.keys.sorted() ?? []
+    let rates = part.stated.failureRates?.classes.keys.sorted() ?? []
 
     let placed = own + others + replicas.map { $0.domains.map(\.level) }
     for levels in placed + [part.stated.levels, rates] {
@@ -68,8 +68,8 @@ struct DomainSynonyms {
       }
     }
     part.stated.levels = part.stated.levels.map(name)
-    part.stated.assumptions = part.stated.assumptions.map {
-      Assumptions(classes: renamed($0.classes), elements: renamed($0.elements))
+    part.stated.failureRates = part.stated.failureRates.map {
+      FailureRates(classes: renamed($0.classes), elements: renamed($0.elements))
     }
   }
 }

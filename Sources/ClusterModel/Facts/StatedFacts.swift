@@ -57,7 +57,7 @@ public struct StatedFacts: Sendable {
   /// The failures that the cluster is required to survive.
   @Boxed public var requirements: Requirements?
   /// The assumed failure rates and repair times.
-  @Boxed public var assumptions: Assumptions?
+  @Boxed public var failureRates: FailureRates?
   /// The route from kubelets to the API, if they bypass the endpoint.
   @Boxed public var kubeletPath: Located<KubeletPath>?
   /// The API server to which the machine's kubelet connects. Only fragments set this.

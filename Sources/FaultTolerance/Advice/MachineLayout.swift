@@ -180,7 +180,7 @@ struct MachineLayout {
       let isSpread =
         balancer.kind == .cloud
         && balancer.domains.contains { $0.level == level && $0.names.count > 1 }
-      return !isSpread && ElementCatalog.canFail(balancer, cluster.stated.assumptions)
+      return !isSpread && ElementCatalog.canFail(balancer, cluster.stated.failureRates)
     }
     return canAllFail ? balancers : []
   }

@@ -86,8 +86,8 @@ extension Assessment {
 
   /// The probability of each event; `nil` if no rate applies to any element of the cluster.
   var assumedProbabilities: [Double]? {
-    guard let assumptions = cluster.stated.assumptions,
-      !assumptions.classes.isEmpty || !assumptions.elements.isEmpty
+    guard let rates = cluster.stated.failureRates,
+      !rates.classes.isEmpty || !rates.elements.isEmpty
     else { return nil }
 
     let probabilities = model.events.map { failureRate(of: $0)?.unavailability }
@@ -96,7 +96,7 @@ extension Assessment {
   }
 
   /// The elements that have a failure rate, grouped by class and rate.
-  package var failureRates: [(rate: Assumptions.FailureRate, elements: [Element])] {
+  package var failureRates: [(rate: FailureRate, elements: [Element])] {
     let rated = model.events.compactMap { element in
       failureRate(of: element).map { (element: element, rate: $0) }
     }
@@ -108,11 +108,11 @@ extension Assessment {
   }
 
   /// Returns an element's failure rate. For a node, the `node` rate overrides the `machine` rate.
-  private func failureRate(of element: Element) -> Assumptions.FailureRate? {
-    guard let assumptions = cluster.stated.assumptions else { return nil }
-    if let rate = assumptions.failing(of: element.failureClass.name, element.name) { return rate }
+  private func failureRate(of element: Element) -> FailureRate? {
+    guard let rates = cluster.stated.failureRates else { return nil }
+    if let rate = rates.failing(of: element.failureClass.name, element.name) { return rate }
 
     guard element.failureClass == .node else { return nil }
-    return assumptions.failing(of: FailureClass.machine.name, element.name)
+    return rates.failing(of: FailureClass.machine.name, element.name)
   }
 }

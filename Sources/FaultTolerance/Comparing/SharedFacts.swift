@@ -207,7 +207,7 @@ extension Cluster {
 
   /// Drops the failure rates of the classes and elements that the other revision assumes never to fail.
   fileprivate func withoutFailureRates(unknownTo other: Cluster) -> Cluster? {
-    guard let rates = stated.assumptions, let otherRates = other.stated.assumptions else {
+    guard let rates = stated.failureRates, let otherRates = other.stated.failureRates else {
       return nil
     }
 
@@ -219,7 +219,7 @@ extension Cluster {
     }
 
     var stated = stated
-    stated.assumptions = Assumptions(classes: classes, elements: elements)
+    stated.failureRates = FailureRates(classes: classes, elements: elements)
     return with(stated: stated)
   }
 }

@@ -67,7 +67,7 @@ struct ElementCatalog {
     var machines: [LoadBalancer.Program: Int] = [:]
     for balancer in cluster.balancers {
       let fails =
-        !balancer.spansItsDomains || Self.hasFailureRate(balancer, cluster.stated.assumptions)
+        !balancer.spansItsDomains || Self.hasFailureRate(balancer, cluster.stated.failureRates)
       balancers.append(fails ? add(.loadBalancer, balancer, &programs) : nil)
       // kube-vip runs on control-plane nodes, even if it is unknown which ones.
       let ownsHost =
@@ -89,13 +89,15 @@ struct ElementCatalog {
 
   /// Returns whether a load balancer can fail. Cloud, DNS and node-local ones are assumed not to,
   /// unless they have a failure domain or a failure rate.
-  static func canFail(_ balancer: LoadBalancer, _ assumptions: Assumptions?) -> Bool {
-    balancer.kind.isSelfHosted || !balancer.domains.isEmpty || hasFailureRate(balancer, assumptions)
+  static func canFail(_ balancer: LoadBalancer, _ failureRates: FailureRates?) -> Bool {
+    balancer.kind.isSelfHosted || !balancer.domains.isEmpty
+      || hasFailureRate(balancer, failureRates)
   }
 
-  private static func hasFailureRate(_ balancer: LoadBalancer, _ assumptions: Assumptions?) -> Bool
+  private static func hasFailureRate(_ balancer: LoadBalancer, _ failureRates: FailureRates?)
+    -> Bool
   {
-    assumptions?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
+    failureRates?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
   }
 
   private mutating func add(_ failureClass: FailureClass, _ name: String) -> Int {

@@ -5,15 +5,16 @@ extension Cluster {
   /// unless they have a failure rate, so they get a rate of zero, which changes no availability.
   package var withFallibleManagedBalancers: Cluster {
     let type = FailureClass.loadBalancer.name
-    var rates = stated.assumptions?.elements ?? [:]
+    var rates = stated.failureRates?.elements ?? [:]
     for balancer in balancers where balancer.spansItsDomains && balancer.kind != .nodeLocal {
       rates[type, default: [:]][balancer.name] =
-        stated.assumptions?.failing(of: type, balancer.name)
+        stated.failureRates?.failing(of: type, balancer.name)
         ?? .init(unavailability: 0, repairHours: nil)
     }
 
     var stated = stated
-    stated.assumptions = Assumptions(classes: stated.assumptions?.classes ?? [:], elements: rates)
+    stated.failureRates = FailureRates(
+      classes: stated.failureRates?.classes ?? [:], elements: rates)
     return with(stated: stated)
   }
 }

@@ -68,9 +68,9 @@ struct ClusterSpecReader {
 
     var requirementsReader = RequirementsReader()
     part.stated.requirements = requirementsReader.requirements(section("requirements"))
-    part.stated.assumptions = requirementsReader.assumptions(section("assumptions"))
+    part.stated.failureRates = requirementsReader.failureRates(section("assumptions"))
     facts.add(requirementsReader.problems)
-    checkAssumptions(section("assumptions"))
+    checkFailureRates(section("assumptions"))
 
     // These two come last, because they qualify the lists that have been read.
     markPartial(section("partial"))
@@ -97,7 +97,7 @@ struct ClusterSpecReader {
 
   /// Reports likely typos in component types, which would otherwise be silently ignored. Other
   /// unknown names are allowed, because another file may define that failure-domain type.
-  private mutating func checkAssumptions(_ node: DataNode?) {
+  private mutating func checkFailureRates(_ node: DataNode?) {
     guard let node, node.kind == .mapping else { return }
 
     let domains =

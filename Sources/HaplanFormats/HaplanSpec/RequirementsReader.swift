@@ -213,11 +213,11 @@ package struct RequirementsReader {
   /// Reads the failure rate of each class, and of single elements under its `events`:
   /// `zone: {unavailability: 0.001, events: {a: {unavailability: 0.01}}}`. Returns `nil` if
   /// `assumptions` is not a mapping, or has an invalid rate.
-  package mutating func assumptions(_ node: DataNode?) -> Assumptions? {
+  package mutating func failureRates(_ node: DataNode?) -> FailureRates? {
     guard let node, node.kind == .mapping else { return nil }
 
-    var classes: [String: Assumptions.FailureRate] = [:]
-    var elements: [String: [String: Assumptions.FailureRate]] = [:]
+    var classes: [String: FailureRate] = [:]
+    var elements: [String: [String: FailureRate]] = [:]
     for entry in node.entries where entry.value.kind == .mapping {
       let name = entry.key.text
       if let rate = readFailureRate(entry.value, name) { classes[name] = rate }
@@ -231,14 +231,14 @@ package struct RequirementsReader {
     }
 
     // If a rejected rate were just skipped, the other rates would overstate the availability.
-    return hasRejectedRate ? nil : Assumptions(classes: classes, elements: elements)
+    return hasRejectedRate ? nil : FailureRates(classes: classes, elements: elements)
   }
 
   /// Reads `{unavailability: 0.001}` or `{mtbf: 180d, mttr: 1h}`. An explicit unavailability takes
   /// precedence. Otherwise it is mttr / (mtbf + mttr), where mtbf is the mean uptime.
   private mutating func readFailureRate(
     _ node: DataNode, _ name: String
-  ) -> Assumptions.FailureRate? {
+  ) -> FailureRate? {
     let repair = readHours("mttr", in: node, rateName: name)
     let uptime = readHours("mtbf", in: node, rateName: name)
 
@@ -248,7 +248,7 @@ package struct RequirementsReader {
         hasRejectedRate = true
         return nil
       }
-      return Assumptions.FailureRate(unavailability: value, repairHours: repair)
+      return FailureRate(unavailability: value, repairHours: repair)
     }
 
     guard let uptime, let repair, uptime + repair > 0 else {
@@ -259,7 +259,7 @@ package struct RequirementsReader {
       }
       return nil
     }
-    return Assumptions.FailureRate(unavailability: repair / (uptime + repair), repairHours: repair)
+    return FailureRate(unavailability: repair / (uptime + repair), repairHours: repair)
   }
 
   /// Returns the duration under a key in hours, and reports one that is malformed or negative.

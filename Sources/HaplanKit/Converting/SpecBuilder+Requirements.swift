@@ -47,7 +47,7 @@ extension SpecBuilder {
   }
 
   var assumptions: JSONValue? {
-    guard let stated = cluster.stated.assumptions else { return nil }
+    guard let stated = cluster.stated.failureRates else { return nil }
     return .object(
       Set(stated.classes.keys).union(stated.elements.keys).sorted().map { name in
         var map = stated.classes[name].map(Self.rate) ?? SpecMap()
@@ -57,7 +57,7 @@ extension SpecBuilder {
       })
   }
 
-  private static func rate(_ rate: Assumptions.FailureRate) -> SpecMap {
+  private static func rate(_ rate: FailureRate) -> SpecMap {
     func duration(hours: Double) -> String {
       let nanoseconds = Int64(min(hours * 3.6e12, 9e18).rounded())
       return nanoseconds.isMultiple(of: LeaseTimings.second)

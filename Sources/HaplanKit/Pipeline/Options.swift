@@ -16,7 +16,7 @@ package struct Options: Sendable, Equatable {
   /// The limit on every cluster's takeover time in nanoseconds, unless the cluster has a lower one.
   package var takeoverLimit: Int64?
   /// The failure rate of each type of machine, component or failure domain, which overrides a spec's.
-  package var failureRates: [String: Assumptions.FailureRate] = [:]
+  package var failureRates: [String: FailureRate] = [:]
   /// Whether templates and unsupported files that a scan finds are problems too.
   package var isStrict = false
   package var allowsEmpty = false

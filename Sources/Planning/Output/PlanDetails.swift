@@ -62,7 +62,7 @@ struct PlanDetails {
   }
 
   private var downtime: String? {
-    guard request.assumptions != nil else { return nil }
+    guard request.failureRates != nil else { return nil }
     let minutes = SignificantDigits.two(best.unavailability * Requirements.minutesPerYear)
     return
       "API writes are down about \(minutes) minutes per year, given your assumptions and independent failures"

@@ -90,7 +90,7 @@ package struct PlannedSpec {
       controllerTakeover: located(request.takeoverLimit),
       certificatesValidFor: stated?.certificatesValidFor,
       dataLoss: stated?.dataLoss)
-    part.stated.assumptions = request.assumptions
+    part.stated.failureRates = request.failureRates
     if let existing = request.existing { keepSettings(of: existing, in: &part) }
     if let path = request.kubesprayPath(for: placement) {
       for component in Component.electing { part.connections[component] = located(path) }

@@ -60,7 +60,7 @@ package enum PlanFlag {
   /// Parses an assumption such as `node=0.004`, the fraction of time that one instance is down.
   package static func failing(
     _ text: String
-  ) throws -> (name: String, failing: Assumptions.FailureRate) {
+  ) throws -> (name: String, failing: FailureRate) {
     guard let (name, value) = nameAndValue(text), let share = Double(value), (0...1).contains(share)
     else {
       throw Refusal("expected the fraction of time down, from 0 to 1, such as node=0.004")

@@ -55,13 +55,13 @@ extension PlanRequest {
 
   /// The request with the nodes' failure rate for load balancer machines; `nil` unless they have none.
   var withBalancerFailureRate: PlanRequest? {
-    guard let assumptions, let rate = assumptions.classes[FailureClass.node.name],
-      [FailureClass.machine, .loadBalancer].allSatisfy({ assumptions.classes[$0.name] == nil })
+    guard let failureRates, let rate = failureRates.classes[FailureClass.node.name],
+      [FailureClass.machine, .loadBalancer].allSatisfy({ failureRates.classes[$0.name] == nil })
     else { return nil }
     var request = self
-    request.assumptions = Assumptions(
-      classes: assumptions.classes.merging([FailureClass.machine.name: rate]) { $1 },
-      elements: assumptions.elements)
+    request.failureRates = FailureRates(
+      classes: failureRates.classes.merging([FailureClass.machine.name: rate]) { $1 },
+      elements: failureRates.elements)
     request.assumesBalancerFailureRate = true
     return request
   }

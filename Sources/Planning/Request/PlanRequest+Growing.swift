@@ -22,7 +22,7 @@ extension PlanRequest {
     if survive.isEmpty { survive = old.survive }
     unavailability = unavailability ?? old.unavailability
     takeoverLimit = takeoverLimit ?? old.takeoverLimit
-    assumptions = assumptions ?? old.assumptions
+    failureRates = failureRates ?? old.failureRates
     kubernetesVersion = kubernetesVersion ?? old.kubernetesVersion
     usesBGP = usesBGP || old.usesBGP
     if list.topology == nil { layout = old.layout }

@@ -90,7 +90,7 @@ package struct PlanRequest: Sendable {
   package var takeoverLimit: Int64?
   /// Unit costs, keyed by `node` or `load-balancer`.
   package var costs: [String: PlanCost] = [:]
-  package var assumptions: Assumptions?
+  package var failureRates: FailureRates?
   /// The cluster that the request was derived from.
   package internal(set) var existing: Cluster?
   /// Whether the plan changes a cluster that is running.
@@ -143,11 +143,11 @@ package struct PlanRequest: Sendable {
 
   /// Whether counting machines would miss part of the downtime of an existing cluster.
   var needsExactDowntime: Bool {
-    guard let assumptions else { return false }
+    guard let failureRates else { return false }
     guard let existing else { return !kept.isEmpty }
     return !keptDependencies.isEmpty || !kept.isEmpty
       || (servers?.levels ?? existing.levels).count > 1
-      || assumptions.elements.keys.contains { $0 != level }
+      || failureRates.elements.keys.contains { $0 != level }
   }
 
   /// The name of the only zone of a cluster that has no failure domains.
@@ -224,7 +224,7 @@ package struct PlanRequest: Sendable {
       ? stated?.allFailuresToSurvive ?? [] : goals.survive.named(like: cluster.levels)
     unavailability = stated?.unavailability?.value
     takeoverLimit = stated?.controllerTakeover?.value
-    assumptions = cluster.stated.assumptions
+    failureRates = cluster.stated.failureRates
     kubernetesVersion = cluster.kubernetesVersion?.value
     endpoint = cluster.endpoint?.value
     usesBGP = cluster.balancers.contains(where: \.usesBGP)

@@ -51,9 +51,9 @@ package struct PlanRequestReader {
     request.unavailability = requirementsReader.availability(spec["availability"])?.value
     request.takeoverLimit = requirementsReader.readFailoverTime(spec["controllerTakeover"])?.value
     if let costs = spec["costs"] { request.costs = readCosts(costs) }
-    if let assumptions = requirementsReader.assumptions(spec["assumptions"]) {
-      request.assumptions = assumptions
-      checkAssumptions(spec["assumptions"])
+    if let failureRates = requirementsReader.failureRates(spec["assumptions"]) {
+      request.failureRates = failureRates
+      checkFailureRates(spec["assumptions"])
     }
     request.kubernetesVersion = spec.located("kubernetesVersion")?.value
     request.endpoint = spec.located("endpoint")?.value
@@ -133,7 +133,7 @@ package struct PlanRequestReader {
     }
   }
 
-  private mutating func checkAssumptions(_ node: DataNode?) {
+  private mutating func checkFailureRates(_ node: DataNode?) {
     for entry in node?.entries.map(\.self) ?? [] {
       if let objection = request.objection(to: entry.key.text) {
         problems.append(InputProblem(objection, entry.key.span))

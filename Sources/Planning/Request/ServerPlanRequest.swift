@@ -186,7 +186,7 @@ extension PlanRequest {
   /// can it replace the default goals. `goals` has the flags that are not yet part of the request.
   func canComputeAvailability(with goals: ClusterPlanRequest.Goals = .init()) -> Bool {
     (unavailability != nil || goals.hasAvailability)
-      && (assumptions != nil || goals.hasFailureRates)
+      && (failureRates != nil || goals.hasFailureRates)
   }
 
   /// Returns the goal of surviving one failure of a type.

@@ -199,6 +199,6 @@ package struct Plan: Sendable {
 
   /// Whether an availability is required but no failure rates were given.
   package var lacksFailureRates: Bool {
-    request.unavailability != nil && request.assumptions == nil
+    request.unavailability != nil && request.failureRates == nil
   }
 }

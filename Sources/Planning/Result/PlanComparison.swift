@@ -75,7 +75,7 @@ struct PlanComparison {
       only.survive = [entry]
       return (entry.failures.described, relaxed, only)
     }
-    if request.unavailability != nil, request.assumptions != nil {
+    if request.unavailability != nil, request.failureRates != nil {
       var (relaxed, only) = (request, bare)
       relaxed.unavailability = nil
       only.unavailability = request.unavailability

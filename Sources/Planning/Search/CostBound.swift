@@ -7,8 +7,8 @@ enum CostBound {
   static func least(_ request: PlanRequest, _ steps: Int) -> PlanCost {
     var relaxed = request
     relaxed.unavailability = nil
-    relaxed.assumptions = nil
-    if request.assumptions != nil || request.unavailability != nil {
+    relaxed.failureRates = nil
+    if request.failureRates != nil || request.unavailability != nil {
       let search = PlacementSearch(relaxed, budget: SearchBudget(steps))
       if search.isComplete, let best = search.best { return best.cost }
     }

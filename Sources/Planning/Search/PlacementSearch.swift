@@ -197,7 +197,7 @@ struct PlacementSearch {
     guard survive(loads, [.balancers]), stock?.keepsRoles(loads, of: \.balancers) != false else {
       return
     }
-    let unavailability = request.assumptions == nil ? 0 : table.unavailability(loads)
+    let unavailability = request.failureRates == nil ? 0 : table.unavailability(loads)
     if let limit = request.unavailability, unavailability > limit { return }
     let placement = Placement(zones: stock?.arranged(sorted(loads)) ?? sorted(loads))
     var candidate = PlanCandidate(

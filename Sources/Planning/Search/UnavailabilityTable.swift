@@ -38,7 +38,7 @@ struct UnavailabilityTable {
 
   init(_ request: PlanRequest, groups: [Int]) {
     func failing(_ failureClass: FailureClass) -> Double? {
-      request.assumptions?.classes[failureClass.name]?.unavailability
+      request.failureRates?.classes[failureClass.name]?.unavailability
     }
     node = failing(.node) ?? failing(.machine) ?? 0
     member = failing(.etcdMember) ?? 0
@@ -46,7 +46,7 @@ struct UnavailabilityTable {
     balancer = failing(.loadBalancer) ?? 0
     balancerMachine = failing(.machine) ?? 0
     zone = request.zones.map {
-      request.assumptions?.failing(of: request.level, $0.name)?.unavailability ?? 0
+      request.failureRates?.failing(of: request.level, $0.name)?.unavailability ?? 0
     }
     usesLocalEndpoints = request.endpoints == .local
     self.groups = groups

@@ -23,7 +23,7 @@ enum ZoneGroups {
         capacity: zone.capacity,
         costs: [.node, .loadBalancer].map { request.cost(of: $0, in: zone) },
         isWitness: zone.isWitness,
-        unavailability: request.assumptions?.failing(of: request.level, zone.name)?.unavailability
+        unavailability: request.failureRates?.failing(of: request.level, zone.name)?.unavailability
           ?? 0, present: request.minimizesChanges ? request.present[zone.name] ?? ZoneLoad() : nil,
         assigned: request.prefersListedMachines ? zone.assigned : nil,
         name: named.contains(zone.name) ? zone.name : nil)

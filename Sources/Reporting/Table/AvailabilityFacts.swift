@@ -92,7 +92,7 @@ extension Assessment {
 
   /// Returns a phrase such as `each node down 1% of the time`. If the repair time (MTTR) is known,
   /// it adds that and the mean time between failures (MTBF).
-  private func phrase(_ rate: Assumptions.FailureRate, _ elements: [Element]) -> String {
+  private func phrase(_ rate: FailureRate, _ elements: [Element]) -> String {
     let subject = subject(for: elements)
     let share = "down \(SignificantDigits.two(rate.unavailability * 100))% of the time"
     guard let repair = rate.repairHours, rate.unavailability > 0 else {

@@ -109,7 +109,7 @@ import Testing
   /// Only the load balancer can fail, so the service has the same unavailability, 0.003.
   @Test func `a single load balancer determines the unavailability`() throws {
     let cluster = SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]) { part in
-      part.stated.assumptions = Assumptions(
+      part.stated.failureRates = FailureRates(
         classes: ["load-balancer": .init(unavailability: 0.003, repairHours: 1)], elements: [:])
     }
     let down = try #require(try service("api-write", cluster)["availability"] as? [String: Any])

@@ -100,7 +100,7 @@ import Testing
 
   @Test func twoDigitsOfAvailability() {
     let cluster = SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]) { part in
-      part.stated.assumptions = Assumptions(
+      part.stated.failureRates = FailureRates(
         classes: ["load-balancer": .init(unavailability: 1.0194e-4, repairHours: nil)],
         elements: [:])
     }

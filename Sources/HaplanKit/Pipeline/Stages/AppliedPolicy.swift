@@ -112,11 +112,11 @@ struct AppliedPolicy {
 
 extension Cluster {
   /// Returns the cluster with these failure rates in place of its own for the same types.
-  fileprivate func assuming(_ rates: [String: Assumptions.FailureRate]) -> Cluster {
+  fileprivate func assuming(_ rates: [String: FailureRate]) -> Cluster {
     var stated = stated
-    stated.assumptions = Assumptions(
-      classes: rates.merging(stated.assumptions?.classes ?? [:]) { given, _ in given },
-      elements: (stated.assumptions?.elements ?? [:]).filter { rates[$0.key] == nil })
+    stated.failureRates = FailureRates(
+      classes: rates.merging(stated.failureRates?.classes ?? [:]) { given, _ in given },
+      elements: (stated.failureRates?.elements ?? [:]).filter { rates[$0.key] == nil })
     return with(supposed: { $0.assuming(rates) }, stated: stated)
   }
 

@@ -96,10 +96,10 @@ struct RequirementLevelUnknown: Rule {
         $0.span == limit.span && $0.status == .notProven && $0.doubt == nil
       })
     else { return nil }
-    let assumptions = view.cluster.stated.assumptions
+    let failureRates = view.cluster.stated.failureRates
     let reason =
       assessment.status(of: .apiWrite).reason
-      ?? (assumptions == nil
+      ?? (failureRates == nil
         ? "no failure rates are set" : "the failure rates apply to nothing in this cluster")
     var violation = view.violation(
       "the availability requirement for api-write cannot be checked: \(reason)",
