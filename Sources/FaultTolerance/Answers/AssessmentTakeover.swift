@@ -9,7 +9,7 @@ extension Assessment {
   ///
   /// The time is unknown if there is one replica, if the flags are unknown, invalid or disable leader
   /// election, or if it depends on an unknown timing of etcd.
-  package func takeover(of component: Component) -> Takeover {
+  package func takeover(of component: Component) -> FailoverTime {
     let model = failover
     guard !model.hasUnknownWait else { return .unknown }
 
@@ -17,7 +17,7 @@ extension Assessment {
   }
 
   /// Returns the takeover time if these waits delay the standbys.
-  package func takeover(of component: Component, after waits: TakeoverWaits) -> Takeover {
+  package func takeover(of component: Component, after waits: TakeoverWaits) -> FailoverTime {
     let replicaCount = cluster.invocations(of: component).count
     let standbys = cluster.isControlPlaneComplete ? replicaCount - 1 : nil
     guard standbys != 0, let replicas = replicaTimings(of: component),
@@ -28,14 +28,14 @@ extension Assessment {
     let isUniform = Set(times).count == 1
     var mean: Double?
     if isUniform, let standbys { mean = times.first?.meanSeconds(standbys: standbys) }
-    return Takeover(
+    return FailoverTime(
       earliestSeconds: times.map(\.earliestSeconds).min(), meanSeconds: mean,
       latestSeconds: latest, marginSeconds: times.map(\.marginSeconds).min())
   }
 
   /// Returns the takeover time without the wait for a dead etcd member. `diff` ranks revisions by it, because
   /// a complete --etcd-servers list is worth that wait.
-  package func takeoverWithOneListedMember(of component: Component) -> Takeover {
+  package func takeoverWithOneListedMember(of component: Component) -> FailoverTime {
     var waits = failover.waits(of: component)
     waits.includesDeadMember = false
     return takeover(of: component, after: waits)

@@ -3,7 +3,7 @@ internal import Syntax
 
 extension Assessment {
   /// Returns the time from a failure to recovery, or `.unknown` if it is unknown or does not apply.
-  package func timing(_ timing: Timing) -> Takeover {
+  package func timing(_ timing: Timing) -> FailoverTime {
     switch timing {
     case .controllerManagerTakeover: takeover(of: .controllerManager)
     case .schedulerTakeover: takeover(of: .scheduler)
@@ -20,14 +20,14 @@ extension Assessment {
 
   /// The etcd leader election time. With fewer than three voting members, losing the leader loses
   /// quorum.
-  private var etcdElection: Takeover {
+  private var etcdElection: FailoverTime {
     let voters = cluster.etcd.voters.count
     let members = cluster.invocations(of: .etcd)
     guard cluster.etcd.isComplete, voters >= 3, let elections = cluster.etcdElections,
       elections.count >= members.count, let timing = commonValue(elections), !timing.isAssumed
     else { return .unknown }
 
-    return Takeover(
+    return FailoverTime(
       earliestSeconds: timing.earliestSeconds,
       meanSeconds: timing.meanSeconds(survivors: voters - 1), latestSeconds: timing.latestSeconds)
   }
@@ -35,9 +35,9 @@ extension Assessment {
   /// The time until an API server switches etcd members. It notices a closed connection at once,
   /// and a silent one after a 30 s keepalive plus a 10 s timeout (apiserver
   /// storagebackend/factory/etcd3.go `keepaliveTime`, `keepaliveTimeout`).
-  static let memberTimeout = Takeover(earliestSeconds: 0, latestSeconds: 40)
+  static let memberTimeout = FailoverTime(earliestSeconds: 0, latestSeconds: 40)
 
-  private var etcdEndpointFailover: Takeover {
+  private var etcdEndpointFailover: FailoverTime {
     let lists = cluster.apiServers.map(\.servers)
     guard cluster.isControlPlaneComplete, !lists.isEmpty,
       lists.allSatisfy({ $0.members.count > 1 })
@@ -51,7 +51,7 @@ extension Assessment {
   /// The time until a failed API server leaves the `kubernetes` Service. Each server renews its 15
   /// s lease every 10 s, and removes expired ones at the same time (pkg/controlplane/instance.go
   /// `DefaultEndpointReconcilerTTL`, `…Interval`).
-  private var kubernetesEndpointRemoval: Takeover {
+  private var kubernetesEndpointRemoval: FailoverTime {
     let servers = cluster.apiServers.count
     guard cluster.isControlPlaneComplete, servers > 1 else { return .unknown }
     for invocation in cluster.invocations(of: .apiServer) {
@@ -60,19 +60,19 @@ extension Assessment {
       }
     }
     // On average the lease has 10 s left, and the first peer reconciles 10/n s after it expires.
-    return Takeover(
+    return FailoverTime(
       earliestSeconds: 5, meanSeconds: 10 + 10 / Double(servers), latestSeconds: 25)
   }
 
   /// Returns the time until a failed node is NotReady. A kubelet renews its lease every 10 s, and the
   /// controller manager checks once per monitor period.
-  func nodeToNotReady(defaultGrace: Int64?) -> Takeover {
+  func nodeToNotReady(defaultGrace: Int64?) -> FailoverTime {
     let managers = cluster.invocations(of: .controllerManager)
     guard let grace = commonValue(managers.map { graceSeconds($0, defaultGrace) }),
       let period = commonValue(managers.map { Self.seconds($0, "node-monitor-period", 5) }),
       grace >= 10
     else { return .unknown }
-    return Takeover(
+    return FailoverTime(
       earliestSeconds: grace - 10, meanSeconds: grace - 5 + period / 2,
       latestSeconds: grace + period)
   }
@@ -88,7 +88,7 @@ extension Assessment {
   }
 
   /// Returns the time until a failed node's pods are evicted, which is when their toleration runs out.
-  func nodeToEviction(defaultGrace: Int64?) -> Takeover {
+  func nodeToEviction(defaultGrace: Int64?) -> FailoverTime {
     tolerationSeconds.map { nodeToNotReady(defaultGrace: defaultGrace).delayed(by: $0...$0) }
       ?? .unknown
   }

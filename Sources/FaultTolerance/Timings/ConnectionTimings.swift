@@ -22,10 +22,10 @@ extension Assessment {
 
   /// A reset ends a connection at once. After a power loss it lasts until the load balancer closes it
   /// or the client's ping times out.
-  var clientReconnect: Takeover {
+  var clientReconnect: FailoverTime {
     let limit = Double(Self.clientPingSeconds)
     guard balancersKeepingConnections.isEmpty else {
-      return Takeover(earliestSeconds: 0, latestSeconds: limit)
+      return FailoverTime(earliestSeconds: 0, latestSeconds: limit)
     }
     let delays = failoverBalancers.flatMap { balancer in
       balancer.listedBackends.filter { !$0.fact.isDisabled }.map { backend in
@@ -35,7 +35,7 @@ extension Assessment {
     guard !delays.contains(nil), let longest = delays.compactMap(\.self).max() else {
       return .unknown
     }
-    return Takeover(earliestSeconds: 0, latestSeconds: min(limit, Double(longest) / 1000))
+    return FailoverTime(earliestSeconds: 0, latestSeconds: min(limit, Double(longest) / 1000))
   }
 
   /// The longest time until a client of the endpoint has left a dead API server. Its own ping ends the
@@ -51,7 +51,7 @@ extension Assessment {
   }
 
   /// The takeover time of the standbys whose connections the load balancers leave open.
-  var takeoverAfterHang: Takeover {
+  var takeoverAfterHang: FailoverTime {
     guard !balancersKeepingConnections.isEmpty else { return .unknown }
 
     let takeovers = failover.componentsUsingEndpoint.map { takeover(of: $0) }

@@ -30,7 +30,7 @@ package struct TimelineEvent: Sendable {
 
   package let kind: Kind
   /// The time from the failure to the event.
-  package let time: Takeover
+  package let time: FailoverTime
   /// The setting that determines the time, or else the reason why it is unknown or unbounded.
   package let setting: String
   /// Whether the setting is a default rather than in the input.
@@ -97,7 +97,7 @@ extension Assessment {
   }
 
   func event(
-    _ kind: TimelineEvent.Kind, _ time: Takeover, _ setting: (text: String, isDefault: Bool),
+    _ kind: TimelineEvent.Kind, _ time: FailoverTime, _ setting: (text: String, isDefault: Bool),
     orElse reason: String,
     _ triggers: [TimelineEvent.Trigger]
   ) -> TimelineEvent {
@@ -217,8 +217,9 @@ extension Assessment {
     let toleration = setting(
       "default-unreachable-toleration-seconds", of: .apiServer, default: "300")
     func events(after delay: Double?, _ triggers: [TimelineEvent.Trigger]) -> [TimelineEvent] {
-      func time(_ base: (Int64?) -> Takeover) -> Takeover {
-        delay.map { Takeover.covering(graces.map(base)).delayed(by: 0...max(0, $0)) } ?? .unknown
+      func time(_ base: (Int64?) -> FailoverTime) -> FailoverTime {
+        delay.map { FailoverTime.covering(graces.map(base)).delayed(by: 0...max(0, $0)) }
+          ?? .unknown
       }
       let reason = "it needs the takeover time and one --node-monitor-grace-period for all nodes"
       return [
@@ -237,11 +238,11 @@ extension Assessment {
 
 extension [TimelineEvent] {
   /// The time for which requests can fail if every event happens; `nil` if none makes them fail.
-  package var clientErrors: Takeover? {
+  package var clientErrors: FailoverTime? {
     let times = filter(\.kind.endsClientErrors).map(\.time)
     guard !times.isEmpty else { return nil }
     if times.contains(.unbounded) { return .unbounded }
-    var errors = Takeover.covering(times)
+    var errors = FailoverTime.covering(times)
     errors.earliestSeconds =
       errors.latestSeconds == nil ? nil : times.compactMap(\.earliestSeconds).max()
     return errors

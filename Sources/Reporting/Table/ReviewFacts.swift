@@ -191,7 +191,7 @@ enum ReviewFacts {
   private static func leaseTakeover(_ assessment: Assessment) -> String {
     let managers = assessment.takeover(of: .controllerManager)
     let schedulers = assessment.takeover(of: .scheduler)
-    let range = { (takeover: Takeover) -> String? in
+    let range = { (takeover: FailoverTime) -> String? in
       guard let from = takeover.earliestSeconds, let to = takeover.latestSeconds else { return nil }
       return "\(Int(from.rounded(.down)))–\(Int(to.rounded(.up))) s"
     }

@@ -152,7 +152,7 @@ package enum TableJSON {
     }
   }
 
-  private static var takeover: JSONForm<Takeover> {
+  private static var takeover: JSONForm<FailoverTime> {
     .object("The time from a failure to recovery.") {
       $0.key("earliestSeconds", .number, "The best case.") { $0.earliestSeconds }
       $0.key("meanSeconds", .number, "The mean.") { $0.meanSeconds }

@@ -1,6 +1,6 @@
 internal import FaultTolerance
 
-extension Takeover {
+extension FailoverTime {
   /// The range in whole seconds, rounded outward, such as `13–24 s`; `nil` if it is unknown.
   var spoken: String? {
     if isUnbounded { return "no limit" }

@@ -67,7 +67,7 @@ package enum WhatIfJSON {
     }
   }
 
-  private static func range(_ summary: String) -> JSONForm<Takeover> {
+  private static func range(_ summary: String) -> JSONForm<FailoverTime> {
     .object(summary) {
       $0.key("atLeastSeconds", .number, "The shortest time; null if unknown.") {
         $0.earliestSeconds

@@ -1,5 +1,5 @@
 /// The duration of a failover in seconds. Unknown values are `nil`.
-package struct Takeover: Sendable, Hashable {
+package struct FailoverTime: Sendable, Hashable {
   package var earliestSeconds: Double?
   package var meanSeconds: Double?
   package var latestSeconds: Double?
@@ -9,22 +9,22 @@ package struct Takeover: Sendable, Hashable {
   package var isUnbounded = false
 
   /// A failover that never completes.
-  package static let unbounded = Takeover(isUnbounded: true)
+  package static let unbounded = FailoverTime(isUnbounded: true)
 
   /// A failover whose duration is unknown.
-  package static let unknown = Takeover()
+  package static let unknown = FailoverTime()
 
   /// Returns the range that covers all of these; unknown if one of them is, or if there are none.
-  static func covering(_ times: [Takeover]) -> Takeover {
+  static func covering(_ times: [FailoverTime]) -> FailoverTime {
     guard times.allSatisfy({ $0.latestSeconds != nil }) else { return .unknown }
-    return Takeover(
+    return FailoverTime(
       earliestSeconds: times.compactMap(\.earliestSeconds).min(),
       latestSeconds: times.compactMap(\.latestSeconds).max())
   }
 
   /// Returns the time with an additional delay in seconds.
-  func delayed(by delay: ClosedRange<Double>) -> Takeover {
-    Takeover(
+  func delayed(by delay: ClosedRange<Double>) -> FailoverTime {
+    FailoverTime(
       earliestSeconds: earliestSeconds.map { $0 + delay.lowerBound },
       meanSeconds: meanSeconds.map { $0 + (delay.lowerBound + delay.upperBound) / 2 },
       latestSeconds: latestSeconds.map { $0 + delay.upperBound })
