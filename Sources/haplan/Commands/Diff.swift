@@ -62,7 +62,7 @@ struct Diff: ClusterCommand {
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }
-    let report = Comparison.report(
+    let report = RevisionDiff.report(
       from: base, to: head, oldBaseline: oldBaseline(at: ends?.base, request.options))
     let bytes =
       switch output {
@@ -91,11 +91,11 @@ struct Diff: ClusterCommand {
 
   private func sides(
     _ request: InputRequest
-  ) throws -> (base: Comparison.Side, head: Comparison.Side) {
+  ) throws -> (base: RevisionDiff.Side, head: RevisionDiff.Side) {
     let paths = request.options.paths
     let isBaseLive = paths.map { PathName.liveContext(of: $0) != nil } == [true, false]
     var shown: Set<String> = []
-    func side(_ path: String?, isHead: Bool) throws -> Comparison.Side {
+    func side(_ path: String?, isHead: Bool) throws -> RevisionDiff.Side {
       var request = request
       request.options.paths = path.map { [$0] } ?? []
       // Collected evidence belongs to the running cluster, or else to the newer side.
@@ -105,14 +105,14 @@ struct Diff: ClusterCommand {
       let reading = Reading.read(request.options)
       let prefix = path.map { $0.hasSuffix("/") ? $0 : $0 + "/" } ?? "./"
       try request.requireInputs(reading) { shown.insert($0.replacing(prefix, with: "")).inserted }
-      return Comparison.Side(reading, options: options, root: path ?? ".")
+      return RevisionDiff.Side(reading, options: options, root: path ?? ".")
     }
     return (try side(paths.first, isHead: false), try side(paths.dropFirst().first, isHead: true))
   }
 
   private func sides(
     of ends: (base: String, head: String?), _ request: InputRequest
-  ) throws -> (base: Comparison.Side, head: Comparison.Side) {
+  ) throws -> (base: RevisionDiff.Side, head: RevisionDiff.Side) {
     let old = try reading(at: ends.base, request)
     // The change under review may be the one that repairs the config.
     for fault in old.faults {
@@ -128,9 +128,9 @@ struct Diff: ClusterCommand {
     }
     for notice in notices { Output.notice(notice) }
 
-    var base = Comparison.Side(old, options: request.options, root: ".")
+    var base = RevisionDiff.Side(old, options: request.options, root: ".")
     base.isHistory = true
-    return (base, Comparison.Side(new, options: try withBaseline(request.options), root: "."))
+    return (base, RevisionDiff.Side(new, options: try withBaseline(request.options), root: "."))
   }
 
   private func reading(at commit: String, _ request: InputRequest) throws(Refusal) -> Reading {

@@ -106,9 +106,9 @@ import Testing
   @Test func `diff reports an unread key, and a change of its value, under its cluster`() {
     func diff(_ old: String, _ new: String) -> [DiffReport.Entry] {
       let sides = [old, new].map {
-        Comparison.Side(file("name: shop\n" + $0).reading, options: Options(), root: ".")
+        RevisionDiff.Side(file("name: shop\n" + $0).reading, options: Options(), root: ".")
       }
-      return Comparison.report(from: sides[0], to: sides[1]).entries
+      return RevisionDiff.report(from: sides[0], to: sides[1]).entries
     }
     let added = diff("", "lease_duraton: 20s")
     #expect(added.map(\.name) == ["shop"] && added.flatMap(\.newFindings).count == 1)

@@ -73,7 +73,7 @@ import Testing
       ("bad flags", !cluster.refused.isEmpty), ("loss", !report.clusters[0].losses.isEmpty),
       ("endpoint", cluster.endpointNode != nil),
     ].filter(\.1).map(\.0)
-    let diff = Comparison.report(
+    let diff = RevisionDiff.report(
       from: .init(old, options: options, root: repository.path),
       to: .init(new.reading, options: Options(), root: new.directory))
     let text = String(

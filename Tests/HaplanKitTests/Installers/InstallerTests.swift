@@ -236,7 +236,7 @@ import Testing
 
   // MARK: kOps
 
-  private func kops(zones: [String]) throws -> Comparison.Side {
+  private func kops(zones: [String]) throws -> RevisionDiff.Side {
     let members = zones.indices.map { "{name: e\($0), instanceGroup: g\($0)}" }
     let groups = zones.enumerated().map {
       "kind: InstanceGroup\nmetadata: {name: g\($0)}\nspec: {role: Master, zones: [\($1)]}"
@@ -248,12 +248,12 @@ import Testing
       """
     let text = ([cluster] + groups).map { "---\napiVersion: kops.k8s.io/v1alpha2\n\($0)\n" }
     let checked = try CheckedDirectory.check([("cluster.yaml", text.joined())])
-    return Comparison.Side(checked.reading, options: Options(), root: checked.directory)
+    return RevisionDiff.Side(checked.reading, options: Options(), root: checked.directory)
   }
 
   @Test func `editing a kOps zone in place strands the member's volume`() throws {
     func moves(to zones: [String]) throws -> [DiffReport.Direction] {
-      try Comparison.report(from: kops(zones: ["a", "b", "c"]), to: kops(zones: zones))
+      try RevisionDiff.report(from: kops(zones: ["a", "b", "c"]), to: kops(zones: zones))
         .entries.flatMap(\.facts).filter { $0.metric == .memberZone }.map(\.direction)
     }
     #expect(try moves(to: ["a", "b", "c"]) == [])

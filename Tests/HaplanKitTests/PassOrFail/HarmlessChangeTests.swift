@@ -10,12 +10,12 @@ import Testing
   /// Compares two revisions of one directory, as `diff --rev` does.
   private func diff(from old: Files, to new: Files) throws -> DiffReport {
     let repository = try TestRepository(old)
-    var base = Comparison.Side(repository.read(), options: Options(), root: repository.path)
+    var base = RevisionDiff.Side(repository.read(), options: Options(), root: repository.path)
     base.isHistory = true
 
     for file in new { try repository.write(file.path, file.text) }
-    let head = Comparison.Side(repository.read(), options: Options(), root: repository.path)
-    return Comparison.report(from: base, to: head)
+    let head = RevisionDiff.Side(repository.read(), options: Options(), root: repository.path)
+    return RevisionDiff.report(from: base, to: head)
   }
 
   private func inventory(nodes: Int, members: Int? = nil) -> (path: String, text: String) {

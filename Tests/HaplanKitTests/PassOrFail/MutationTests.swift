@@ -84,7 +84,7 @@ import Testing
     // As in the command, the baseline applies only to the head.
     var plain = options
     plain.baseline = nil
-    let before = Comparison.Side(Reading.read(plain), options: plain, root: repository.path)
+    let before = RevisionDiff.Side(Reading.read(plain), options: plain, root: repository.path)
     for mutation in Mutation.allCases {
       guard let edited = mutation.applied(to: files, node: base.nodes[1]) else { continue }
       // A baseline has paths, so both sides are read from one directory.
@@ -92,8 +92,8 @@ import Testing
       for file in edited { try repository.write(file.path, file.text) }
       let reading = Reading.read(options)
       #expect(reading.problems.isEmpty && reading.describedClusters.count == 1, "\(mutation)")
-      let after = Comparison.Side(reading, options: options, root: repository.path)
-      let report = Comparison.report(from: before, to: after, oldBaseline: options.baseline)
+      let after = RevisionDiff.Side(reading, options: options, root: repository.path)
+      let report = RevisionDiff.report(from: before, to: after, oldBaseline: options.baseline)
       let text = DiffText.render(report, on: Terminal(width: 200))
       #expect(
         report.isWorse == mutation.isHarmful,

@@ -46,9 +46,9 @@ struct LawCase: Sendable {
   /// Returns the report of `diff` for the change from `base`.
   func diff(from base: LawCase) -> DiffReport {
     let sides = [base, self].map {
-      Comparison.Side($0.reading, options: Options(), root: $0.directory)
+      RevisionDiff.Side($0.reading, options: Options(), root: $0.directory)
     }
-    return Comparison.report(from: sides[0], to: sides[1])
+    return RevisionDiff.report(from: sides[0], to: sides[1])
   }
 
   /// The name and the input, for the message of a failed expectation.

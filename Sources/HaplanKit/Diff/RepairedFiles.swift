@@ -9,11 +9,11 @@ struct RepairedFiles {
   /// The first problem of each file.
   let problems: [ProblemReport.Problem]
 
-  private let base: Comparison.Side
-  private let head: Comparison.Side
+  private let base: RevisionDiff.Side
+  private let head: RevisionDiff.Side
   private let paths: Set<String>
 
-  init(from base: Comparison.Side, to head: Comparison.Side) {
+  init(from base: RevisionDiff.Side, to head: RevisionDiff.Side) {
     self.base = base
     self.head = head
 
@@ -92,14 +92,14 @@ struct RepairedFiles {
   /// Returns whether a cluster's files differ in more than the repairs. A repaired variables file alone can
   /// lower a count that another file derives from it.
   private func hasOtherChanges(from before: Cluster, to after: Cluster) -> Bool {
-    func texts(of cluster: Cluster, in side: Comparison.Side) -> Set<[UInt8]> {
+    func texts(of cluster: Cluster, in side: RevisionDiff.Side) -> Set<[UInt8]> {
       let files = side.files(cluster).compactMap(side.reading.file)
       return Set(files.filter { !paths.contains($0.path) }.map(\.bytes))
     }
     return texts(of: before, in: base) != texts(of: after, in: head)
   }
 
-  private static func paths(of cluster: Cluster?, in side: Comparison.Side) -> Set<String> {
+  private static func paths(of cluster: Cluster?, in side: RevisionDiff.Side) -> Set<String> {
     Set((cluster.map(side.files) ?? []).compactMap { side.reading.file($0)?.path })
   }
 }

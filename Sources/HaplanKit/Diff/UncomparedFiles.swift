@@ -9,8 +9,8 @@ enum UncomparedFiles {
   ]
 
   /// Returns their paths, relative to the sides.
-  static func changed(from base: Comparison.Side, to head: Comparison.Side) -> [String] {
-    func files(of side: Comparison.Side) -> [Substring: SourceFile] {
+  static func changed(from base: RevisionDiff.Side, to head: RevisionDiff.Side) -> [String] {
+    func files(of side: RevisionDiff.Side) -> [Substring: SourceFile] {
       Dictionary(side.reading.files.filter(\.isVerbatim).map { (side.relativePath(of: $0), $0) }) {
         first, _ in first
       }
@@ -31,7 +31,7 @@ enum UncomparedFiles {
     }.filter { !$0.isEmpty }
   }
 
-  private static func unevaluated(in side: Comparison.Side) -> Set<Substring> {
+  private static func unevaluated(in side: RevisionDiff.Side) -> Set<Substring> {
     let reading = side.reading
     var paths = reading.unchecked.map(\.path)
     for cluster in reading.models {

@@ -12,7 +12,7 @@ internal import Syntax
 /// - an error or warning is new or gets worse;
 /// - haplan can see less than before;
 /// - a requirement or profile is relaxed.
-extension Comparison {
+extension RevisionDiff {
   func entry(named name: String, from before: Cluster?, to after: Cluster?) -> DiffReport.Entry {
     let old = before.map { ClusterFigures(base.assessment(of: $0)) }
     let new = after.map { ClusterFigures(head.assessment(of: $0)) }

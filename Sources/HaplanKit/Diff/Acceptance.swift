@@ -17,7 +17,7 @@ struct Acceptance {
   private let oldBaseline: Set<String>
 
   /// With neither `before` nor `after`, the acceptance is that of the findings outside the clusters.
-  init(base: Comparison.Side, _ before: Cluster?, head: Comparison.Side, _ after: Cluster?) {
+  init(base: RevisionDiff.Side, _ before: Cluster?, head: RevisionDiff.Side, _ after: Cluster?) {
     let isAdded = before == nil && after != nil
     let isOutside = before == nil && after == nil
     // A removed cluster has no files left, so the comment goes into a .haplan.yaml.
@@ -92,7 +92,7 @@ struct Acceptance {
 
   /// Returns each name in the valid suppressions of a cluster's files and configs. Without a cluster,
   /// all configs are searched.
-  private static func comments(_ side: Comparison.Side, _ cluster: Cluster?, inAllFiles: Bool)
+  private static func comments(_ side: RevisionDiff.Side, _ cluster: Cluster?, inAllFiles: Bool)
     -> [(rule: String, wording: String, reason: String)]
   {
     let applied =

@@ -4,7 +4,7 @@ internal import Reporting
 internal import Syntax
 
 /// The regressions in what haplan can see. After one, a later loss would go unnoticed.
-extension Comparison {
+extension RevisionDiff {
   /// Returns the losses of evidence in a cluster that both revisions have.
   func lossesOfEvidence(from old: ClusterFigures, to new: ClusterFigures, sharedHead: Assessment)
     -> [DiffReport.Fact]

@@ -7,7 +7,7 @@ internal import Rules
 internal import Syntax
 
 /// Compares two sets of inputs, cluster by cluster.
-package struct Comparison {
+package struct RevisionDiff {
   /// The base or the head of a comparison.
   package struct Side {
     package let reading: Reading
@@ -81,7 +81,7 @@ package struct Comparison {
     let entries =
       oldBaseline?.entries ?? head.baseline?.entries.filter { messages.contains($0.message) } ?? []
     head.oldBaseline = Set(entries.map(\.wording))
-    return Comparison(base: base, head: head).report()
+    return RevisionDiff(base: base, head: head).report()
   }
 
   private func report() -> DiffReport {

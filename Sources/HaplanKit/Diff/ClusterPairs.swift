@@ -21,7 +21,7 @@ struct ClusterPairs {
   /// The matched clusters. `before` or `after` is `nil` if only one side has the cluster.
   private(set) var pairs: [(name: String, before: Cluster?, after: Cluster?)] = []
 
-  init(_ base: Comparison.Side, _ head: Comparison.Side) {
+  init(_ base: RevisionDiff.Side, _ head: RevisionDiff.Side) {
     var old = Self.entries(of: base)
     var new = Self.entries(of: head)
     match(&old, &new) { "\($0.path)\0\($0.own)" }
@@ -60,7 +60,7 @@ struct ClusterPairs {
     old = old.indices.filter { !taken.contains($0) }.map { old[$0] }
   }
 
-  private static func entries(of side: Comparison.Side) -> [Entry] {
+  private static func entries(of side: RevisionDiff.Side) -> [Entry] {
     side.reading.models.map { cluster in
       let path = cluster.files.firstResult { side.reading.file($0)?.path }
       var name = cluster.identity

@@ -11,7 +11,7 @@ struct EnforcedRules {
   private let files: [FileID]
   private let configuration: Configuration?
 
-  init(for cluster: Cluster, in side: Comparison.Side) {
+  init(for cluster: Cluster, in side: RevisionDiff.Side) {
     settings = side.settings
     files = cluster.files
     configuration = side.reading.configurations[cluster.mainFile]

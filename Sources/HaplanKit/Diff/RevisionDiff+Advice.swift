@@ -4,7 +4,7 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-extension Comparison.Side {
+extension RevisionDiff.Side {
   /// Returns the way to accept the new errors and warnings of a cluster, or `nil` if none is unsuppressed.
   func acceptance(of new: [DiffReport.LocatedFinding], in cluster: Cluster?) -> DiffReport
     .Acceptance?

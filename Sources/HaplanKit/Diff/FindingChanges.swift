@@ -22,7 +22,7 @@ struct FindingChanges {
   /// `baseName` and `headName` name the cluster, and are `nil` on a side that lacks it. If both are `nil`,
   /// the findings that belong to no cluster are compared.
   init(
-    base: Comparison.Side, baseName: String?, head: Comparison.Side, headName: String?,
+    base: RevisionDiff.Side, baseName: String?, head: RevisionDiff.Side, headName: String?,
     acceptance: Acceptance
   ) {
     var unpaired = UnpairedFindings(base: base, baseName: baseName, head: head, headName: headName)
@@ -76,7 +76,7 @@ private struct UnpairedFindings {
   private var reportedInHead: [Finding] = []
   private(set) var suppressedInHead: [SuppressedFinding] = []
 
-  init(base: Comparison.Side, baseName: String?, head: Comparison.Side, headName: String?) {
+  init(base: RevisionDiff.Side, baseName: String?, head: RevisionDiff.Side, headName: String?) {
     // The findings that belong to no cluster are stored under the name `nil`.
     let isOutsideClusters = baseName == nil && headName == nil
     if baseName != nil || isOutsideClusters {

@@ -6,13 +6,13 @@ internal import Rules
 /// Recognizes the findings for faults that the base already had, but that a larger fault kept from
 /// being reported. It applies only to changes that make no figure worse.
 struct HiddenFindings {
-  private let base: Comparison.Side
+  private let base: RevisionDiff.Side
   private let before: Assessment
   private let after: Assessment
   /// Whether the change alters any figure. If not, it has removed no larger weakness.
   private let hasOtherFigures: Bool
 
-  init(before: Cluster, in base: Comparison.Side, after: Assessment, hasOtherFigures: Bool) {
+  init(before: Cluster, in base: RevisionDiff.Side, after: Assessment, hasOtherFigures: Bool) {
     self.base = base
     self.before = base.assessment(of: before)
     self.after = after
