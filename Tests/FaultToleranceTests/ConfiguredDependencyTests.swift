@@ -1,7 +1,7 @@
 import ClusterAssembly
-import ClusterFormats
 import ClusterModel
 import FaultTolerance
+import FormatRegistry
 import FormatSupport
 import Syntax
 import Testing

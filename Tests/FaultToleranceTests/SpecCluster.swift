@@ -1,6 +1,6 @@
 import ClusterAssembly
-import ClusterFormats
 import ClusterModel
+import FormatRegistry
 import FormatSupport
 import HaplanFormats
 import Syntax

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-@testable import ClusterFormats
+@testable import FormatRegistry
 @testable import FormatSupport
 
 /// Tests the quick scan that determines which formats a file could have.

@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import FormatRegistry
 internal import FormatSupport
 internal import Syntax
 internal import Testing

@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import FormatRegistry
 package import FormatSupport
 package import Syntax
 

@@ -95,7 +95,7 @@ import Testing
 
   @Test func `only the families of readers declare formats`() {
     let declaring = Sources.all.filter { $0.contains(": Format {\n") }
-    let families = Self.arrows["ClusterFormats", default: []].filter { $0.hasSuffix("Formats") }
+    let families = Self.arrows["FormatRegistry", default: []].filter { $0.hasSuffix("Formats") }
     #expect(Set(declaring.map(\.target)) == families)
   }
 

@@ -1,4 +1,4 @@
-import ClusterFormats
+import FormatRegistry
 import FormatSupport
 import Syntax
 

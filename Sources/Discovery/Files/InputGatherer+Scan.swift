@@ -1,7 +1,7 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import ClusterModel
 internal import CommandFormats
+internal import FormatRegistry
 internal import FormatSupport
 internal import HaplanFormats
 internal import Settings

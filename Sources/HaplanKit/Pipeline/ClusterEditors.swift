@@ -1,4 +1,4 @@
-internal import ClusterFormats
+internal import FormatRegistry
 internal import Synchronization
 internal import Syntax
 

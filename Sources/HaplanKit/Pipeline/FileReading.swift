@@ -1,8 +1,8 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import ClusterModel
 internal import ClusterStateFormats
 internal import Discovery
+internal import FormatRegistry
 internal import FormatSupport
 internal import HaplanFormats
 internal import InstallerFormats

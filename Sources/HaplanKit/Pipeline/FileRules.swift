@@ -1,5 +1,5 @@
 internal import ClusterAssembly
-internal import ClusterFormats
+internal import FormatRegistry
 internal import FormatSupport
 internal import Syntax
 

@@ -1,7 +1,7 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 package import ClusterModel
 package import Discovery
+internal import FormatRegistry
 package import HaplanFormats
 internal import Settings
 package import Syntax

@@ -1,7 +1,7 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatRegistry
 internal import FormatSupport
 internal import Reporting
 internal import Rules

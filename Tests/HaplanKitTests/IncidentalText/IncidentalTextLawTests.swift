@@ -7,7 +7,7 @@ import Syntax
 import TestSupport
 import Testing
 
-@testable import ClusterFormats
+@testable import FormatRegistry
 @testable import FormatSupport
 
 /// Shortcuts, comments and the names of parent directories change no answer.

@@ -1,5 +1,5 @@
-import ClusterFormats
 import ClusterModel
+import FormatRegistry
 import FormatSupport
 import FormatTestSupport
 import Syntax

@@ -1,7 +1,7 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
+internal import FormatRegistry
 internal import FormatSupport
 internal import ProvisioningFormats
 internal import Syntax

@@ -1,6 +1,6 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import Discovery
+internal import FormatRegistry
 internal import FormatSupport
 internal import Syntax
 

@@ -1,5 +1,5 @@
-import ClusterFormats
 import ClusterModel
+import FormatRegistry
 import FormatTestSupport
 import Syntax
 import Testing

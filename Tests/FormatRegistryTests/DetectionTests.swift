@@ -4,8 +4,8 @@ import Syntax
 import TestSupport
 import Testing
 
-@testable import ClusterFormats
 @testable import CommandFormats
+@testable import FormatRegistry
 @testable import FormatSupport
 @testable import ProvisioningFormats
 
