@@ -25,6 +25,8 @@ package struct ToleranceRow: Sendable, Hashable {
   package let reason: String?
   /// Whether missing facts, such as unplaced machines, could lower the figures.
   package let isUpperBound: Bool
+  /// Whether the budget is the only reason why there are no figures.
+  var exceedsBudget = false
 
   /// The number of failures that are survived in the worst case, with its certainty.
   package var tolerance: FailureTolerance { tolerance(of: figures) }

@@ -16,8 +16,11 @@ package enum System {
     package let message: String
     /// The `errno` value, or 0 if there is none.
     let code: Int32
+    /// Whether a program could not be started, which no retry can fix.
+    package let isProgramMissing: Bool
 
-    package init(message: String, code: Int32 = 0) {
+    package init(message: String, code: Int32 = 0, isProgramMissing: Bool = false) {
+      self.isProgramMissing = isProgramMissing
       self.message = message
       self.code = code
     }

@@ -121,6 +121,7 @@ package struct InputGatherer {
       list.notices += cluster.notices
     } catch {
       list.sources[path] = .cluster(context: context)
+      if error.isProgramMissing { list.sources.isKubectlMissing = true }
       list.queryError =
         KnownError.first(in: error.message) ?? (Kubectl.isTimeout(error) ? .unanswered : nil)
       list.unreadable.append((path, error.message))

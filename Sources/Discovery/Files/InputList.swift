@@ -35,6 +35,8 @@ package struct InputList: Sendable {
   /// The source of each input, readable or not, by path.
   package struct Sources: Sendable {
     private var remote: [String: Source] = [:]
+    /// Whether a running cluster could not be queried because kubectl is not installed.
+    package var isKubectlMissing = false
 
     package init() {}
 

@@ -85,7 +85,9 @@ struct Kubectl {
         "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first"
           + (options.hasHosts ? ")" : "; if the API is down, pass --ssh)")
       )
-    case .failed: return failure(LiveOptions.kubectlMissing)
+    case .failed:
+      let message = "kubectl was not found on the PATH; haplan needs it to query a running cluster"
+      return .failure(System.Failure(message: message, isProgramMissing: true))
     }
   }
 }

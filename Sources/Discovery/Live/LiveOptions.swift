@@ -3,10 +3,6 @@ internal import SystemCalls
 
 /// The options for querying a running cluster.
 package struct LiveOptions: Sendable {
-  /// The error for a missing kubectl, which no retry can fix.
-  package static let kubectlMissing =
-    "kubectl was not found on the PATH; haplan needs it to query a running cluster"
-
   /// The flags that are passed through to kubectl, such as `--kubeconfig=…`.
   package var flags: [String] = []
   /// The nodes to fetch even if they have no control-plane role.

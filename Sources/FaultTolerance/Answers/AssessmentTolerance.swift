@@ -31,7 +31,11 @@ extension Assessment {
     let missingFact = uncountableReason(of: service, against: elements.failureClass)
     guard case .when(let formula)? = model.failing[service],
       let answer = classTolerance(to: formula, failing: elements.events)
-    else { return row(nil, reason: missingFact ?? Self.budgetReason) }
+    else {
+      var unanswered = row(nil, reason: missingFact ?? Self.budgetReason)
+      unanswered.exceedsBudget = missingFact == nil
+      return unanswered
+    }
 
     // A missing fact normally leaves the row without figures. This overload makes one exception: a
     // machine that `answer` shows to be a single point of failure.

@@ -200,8 +200,7 @@ extension Assessment {
   /// The first query that exceeded the budget, if there is one.
   private var exceededBudgetFacts: [MissingFact] {
     for service in Service.allCases {
-      let rows = tolerance(of: service).filter { $0.reason == Self.budgetReason }
-      guard let row = rows.first else { continue }
+      guard let row = tolerance(of: service).first(where: \.exceedsBudget) else { continue }
       return [
         gap("budget", "\(service.rawValue) against \(row.failureClass.name): \(Self.budgetReason)")
       ]

@@ -10,6 +10,14 @@ extension [InputProblem] {
 
 /// The result of reading one file.
 package struct ReadResult: Sendable {
+  /// A reason to skip a file that changes the advice for the user.
+  package enum SkipCause: Sendable {
+    /// The main file of the Ansible inventory directory reads this one.
+    case mergedInventory
+    /// The k3s or RKE2 config only joins a server, as an agent's does.
+    case possibleAgent
+  }
+
   /// One fragment for each cluster or machine that the file describes.
   package var parts: [ClusterFragment] = []
   package var problems: [InputProblem] = []
@@ -23,6 +31,7 @@ package struct ReadResult: Sendable {
   package var blankCount: Span?
   /// The reasons why documents were skipped, for `--verbose`.
   package var notes: [String] = []
+  package var skipCause: SkipCause?
   /// The messages for standard error about slips that limit no result.
   package var notices: [String] = []
   /// The decisions about the documents that may describe a cluster.
@@ -117,6 +126,7 @@ package struct ReadResult: Sendable {
     exceedsLimit = exceedsLimit || other.exceedsLimit
     if template == nil { template = other.template }
     if blankCount == nil { blankCount = other.blankCount }
+    if skipCause == nil { skipCause = other.skipCause }
     notes += other.notes
     notices += other.notices
   }

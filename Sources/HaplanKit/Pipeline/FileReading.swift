@@ -32,6 +32,7 @@ struct FileReading: Sendable {
   var problems: [InputProblem] = []
   /// The notes about content that was skipped.
   var notes: [String] = []
+  var skipCause: ReadResult.SkipCause?
   /// The messages for standard error about slips that limit no result.
   var notices: [String] = []
   /// The decisions about the documents that may describe a cluster.
@@ -231,7 +232,10 @@ struct FileReading: Sendable {
       unsupportedReason = UnsupportedConfig.reason(for: examined.input)
     }
     // The reason already says what a format's note about the skipped file would.
-    notes = unsupportedReason == nil ? result.notes : []
+    if unsupportedReason == nil {
+      notes = result.notes
+      skipCause = result.skipCause
+    }
     notices = result.notices
     outcomes = result.outcomes
     isOwnFormat = result.isOwnFormat
@@ -255,14 +259,19 @@ struct FileReading: Sendable {
       problems = [problem]
     case .skipped(let rule):
       status = .skipped(rule)
-      if rule == .encrypted { notes = [] } else { unrendered = documents }
+      if rule == .encrypted {
+        notes = []
+        skipCause = nil
+      } else {
+        unrendered = documents
+      }
       documents = []
       problems = []
     case .pastedError(let error):
       status = .unsupported(isWellFormed: true)
       hasNextStep = true
       problems = [error]
-    case .unsupported where notes.contains(AnsibleInventoryFormat.mergedNote):
+    case .unsupported where skipCause == .mergedInventory:
       status = .unsupported(isWellFormed: true)
       hasNextStep = true
       problems = [AnsibleInventoryFormat.problem(ofMergedFile: file)]

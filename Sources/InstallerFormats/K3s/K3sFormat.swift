@@ -5,7 +5,7 @@ internal import Syntax
 /// The k3s or RKE2 config file of one machine, with its drop-ins.
 package enum K3sFormat: Format {
   /// The note for a file that may not belong to a server.
-  package static let agentNote =
+  private static let agentNote =
     "skipped because this k3s or RKE2 config may belong to an agent; to confirm, add "
     + "`kubectl get nodes` output"
 
@@ -78,6 +78,7 @@ package enum K3sFormat: Format {
       result.parts = [part]
     } else {
       result.notes = [agentNote]
+      result.skipCause = .possibleAgent
     }
     result.problems = reader.problems + K3sKeys.problems(in: document)
     return result

@@ -148,7 +148,7 @@ struct CanDrain: ClusterCommand {
   private static func isTransient(_ problem: ProblemReport.Problem, of reading: Reading) -> Bool {
     reading.sources[problem.path] != .local
       && problem.problem.span == nil
-      && problem.problem.message != LiveOptions.kubectlMissing
+      && !reading.sources.isKubectlMissing
   }
 
   private func deliver(_ report: DrainReport, for request: InputRequest) throws {

@@ -2,7 +2,6 @@ internal import ClusterAssembly
 internal import ClusterModel
 internal import FormatRegistry
 internal import FormatSupport
-internal import InstallerFormats
 internal import Syntax
 
 /// The notices that account for the files without a verdict.
@@ -97,7 +96,7 @@ extension FileOutcomes {
 
   /// Names the k3s and RKE2 configs that only join a server, because they may belong to servers too.
   private var agentHint: String? {
-    let agents = inputs.filter { $0.notes.contains(K3sFormat.agentNote) }
+    let agents = inputs.filter { $0.skipCause == .possibleAgent }
     guard !agents.isEmpty else { return nil }
     let paths = Words.truncated(agents.map(\.file.path), after: 1)
     return "did not count \(paths) as a server, because such a config may belong to an agent; "

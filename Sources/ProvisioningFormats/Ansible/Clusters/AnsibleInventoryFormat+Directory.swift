@@ -4,10 +4,7 @@ package import Syntax
 
 /// Tells the user about the files of an inventory directory that are read as one.
 extension AnsibleInventoryFormat {
-  /// The note on a file that the main file of its directory merges.
-  package static let mergedNote = "read only together with the other files in its directory"
-
-  /// Returns the problem of such a file that was passed without the main one.
+  /// Returns the problem of a file that was passed without the main one, which merges it.
   package static func problem(ofMergedFile file: SourceFile) -> InputProblem {
     let directory = ShellWord.quoted(PathName.directory(of: file.path) ?? ".")
     return InputProblem(

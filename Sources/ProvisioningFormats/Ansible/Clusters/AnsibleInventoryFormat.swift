@@ -126,7 +126,8 @@ package enum AnsibleInventoryFormat: Format {
     guard var inventory = mergingSiblings(of: input, into: parsed.inventory, declared: declared)
     else {
       // Another file in the directory is the main one, and merges this file when it is read.
-      return skipped(note: mergedNote)
+      return skipped(
+        note: "read only together with the other files in its directory", cause: .mergedInventory)
     }
 
     // Read a group such as `kube_contol_plane` as intended, unless the user declared the names.
@@ -155,8 +156,9 @@ package enum AnsibleInventoryFormat: Format {
     return result
   }
 
-  private static func skipped(note: String) -> ReadResult {
+  private static func skipped(note: String, cause: ReadResult.SkipCause? = nil) -> ReadResult {
     var result = ReadResult()
+    result.skipCause = cause
     result.notes = [note]
     return result
   }
