@@ -1,16 +1,16 @@
 /// Computes a shortest line diff with Myers' O(ND) algorithm. If D exceeds a limit, everything from
 /// the first difference to the last becomes one change.
-enum LineDiff {
+package enum LineDiff {
   /// A range of old lines and the range of new lines that replaces it.
-  struct Change: Hashable {
-    var old: Range<Int>
-    var new: Range<Int>
+  package struct Change: Hashable {
+    package var old: Range<Int>
+    package var new: Range<Int>
   }
 
   /// The limit on the edit distance D.
   static let maxEditDistance = 800
 
-  static func changes<Line: Equatable>(from old: [Line], to new: [Line]) -> [Change] {
+  package static func changes<Line: Equatable>(from old: [Line], to new: [Line]) -> [Change] {
     let commonPrefixCount = zip(old, new).prefix { $0 == $1 }.count
     let most = min(old.count, new.count) - commonPrefixCount
     let tail = zip(old.reversed(), new.reversed()).prefix(most).prefix { $0 == $1 }.count

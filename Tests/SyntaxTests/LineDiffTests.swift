@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import Reporting
+@testable import Syntax
 
 /// Checks the diff against a longest common subsequence computed by dynamic programming.
 struct LineDiffTests {
