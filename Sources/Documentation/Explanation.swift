@@ -120,7 +120,7 @@ package enum Explanation {
   static func wrap(_ text: String, width: Int = 78) -> String {
     var lines: [String] = []
     var line = ""
-    for word in text.split(whereSeparator: { $0 == " " || $0 == "\n" }) {
+    for word in Words.keepingUnits(text.split { $0 == " " || $0 == "\n" }) {
       if !line.isEmpty, line.count + 1 + word.count > width {
         lines.append(line)
         line = ""

@@ -39,7 +39,7 @@ struct TextMeasure {
   /// continues on the next.
   func wrapped(_ text: String, _ room: Double) -> [String] {
     var lines: [String] = []
-    for word in Visible.text(text).split(separator: " ") {
+    for word in Words.keepingUnits(Visible.text(text).split(separator: " ")) {
       if let last = lines.last, width("\(last) \(word)") <= room {
         lines[lines.count - 1] = "\(last) \(word)"
       } else {

@@ -94,10 +94,10 @@ package struct Terminal: Sendable {
     return lines + [line]
   }
 
-  /// Splits text at spaces, but keeps text in backticks whole if it fits on a line. A command to run is always
-  /// kept whole, because a line break would be pasted with it.
+  /// Splits text at spaces, but keeps a number with its unit, and text in backticks whole if it fits on a line.
+  /// A command to run is always kept whole, because a line break would be pasted with it.
   private static func words(of text: String, availableWidth: Int) -> [Substring] {
-    let words = text.split(separator: " ")
+    let words = Words.keepingUnits(text.split(separator: " "))
     guard text.utf8.contains(UInt8(ascii: "`")) else { return words }
     var groups: [[Substring]] = []
     var isInCode = false

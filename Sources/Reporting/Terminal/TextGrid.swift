@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Aligned columns that fit a terminal, wrapping cells at spaces if necessary.
 package struct TextGrid {
   /// The text and color of one cell.
@@ -46,7 +48,7 @@ package struct TextGrid {
     let texts = rows.map { $0[column].text }
     let words =
       hasLabels && column == 0
-      ? texts : texts.flatMap { $0.split(separator: " ") }.map { String($0) }
+      ? texts : texts.flatMap { Words.keepingUnits($0.split(separator: " ")) }.map { String($0) }
     return words.map(DisplayWidth.of).max() ?? 0
   }
 
