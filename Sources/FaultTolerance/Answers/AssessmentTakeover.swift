@@ -30,7 +30,8 @@ extension Assessment {
     if isUniform, let standbys { mean = times.first?.meanSeconds(standbys: standbys) }
     return FailoverTime(
       earliestSeconds: times.map(\.earliestSeconds).min(), meanSeconds: mean,
-      latestSeconds: latest, marginSeconds: times.map(\.marginSeconds).min())
+      latestSeconds: latest, marginSeconds: times.map(\.marginSeconds).min(),
+      needsTenths: needsTenths(forTakeover: latest))
   }
 
   /// Returns the takeover time without the wait for a dead etcd member. `diff` ranks revisions by it, because

@@ -7,6 +7,8 @@ package struct FailoverTime: Sendable, Hashable {
   package var marginSeconds: Double?
   /// Whether nothing ends it but the repair of the failure.
   package var isUnbounded = false
+  /// Whether reports show the worst case to a tenth of a second, instead of in whole seconds.
+  var needsTenths = false
 
   /// A failover that never completes.
   package static let unbounded = FailoverTime(isUnbounded: true)

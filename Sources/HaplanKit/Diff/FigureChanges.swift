@@ -95,8 +95,9 @@ struct FigureChanges {
     ) -> DiffReport.Fact {
       .init(
         figure.metric, subject: figure.subject, service: figure.service,
-        failureClass: figure.failureClass, before: before ?? .init("not there"),
-        after: after ?? .init("not there"), direction: direction)
+        failureClass: figure.failureClass,
+        before: before?.distinguished(from: after) ?? .init("not there"),
+        after: after?.distinguished(from: before) ?? .init("not there"), direction: direction)
     }
 
     let oldByKey = Dictionary(old.map { (FigureKey($0), $0) }, uniquingKeysWith: { $1 })

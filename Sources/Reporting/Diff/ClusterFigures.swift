@@ -173,11 +173,14 @@ package struct ClusterFigures {
     }
     if service == .apiWrite, let availability = assessment.availability(of: service) {
       let minutes = availability.downtimeMinutesPerYear
+      let text = Self.formatNumber(minutes)
+      let words = assessment.availabilityWords(unavailability: availability.unavailability)
       figures.append(
         Figure(
           metric: .downtimeMinutesPerYear,
-          subject: "downtime in minutes per year (your assumptions, independent failures)",
-          service: service, value: .init(Self.formatNumber(minutes), number: minutes),
+          subject: "downtime (your assumptions, independent failures)", service: service,
+          value: .init(
+            text, spoken: words.downtime, precise: "\(text) minutes a year", number: minutes),
           meaning: .lessIsBetter))
     }
     return figures
@@ -215,11 +218,12 @@ package struct ClusterFigures {
     func figure(_ timing: Timing, _ title: String, _ meaning: Figure.Meaning, remark: String = "")
       -> Figure
     {
-      let latest = assessment.timing(timing).latestSeconds
+      let time = assessment.timing(timing)
+      let text = time.latestSeconds.map { "\(Self.formatNumber($0)) s\(remark)" } ?? "unknown"
+      let rounded = time.latestDigits.map { "\($0) s\(remark)" }
       return Figure(
         metric: .latestSeconds(timing), subject: title,
-        value: .init(
-          latest.map { "\(Self.formatNumber($0)) s\(remark)" } ?? "unknown", number: latest),
+        value: .init(text, spoken: rounded, precise: text, number: time.latestSeconds),
         meaning: meaning)
     }
 

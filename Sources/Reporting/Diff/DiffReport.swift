@@ -42,12 +42,26 @@ package struct DiffReport {
     /// The value in JSON.
     package let text: String
     /// The value for people.
-    package let spoken: String
+    package private(set) var spoken: String
+    /// The value for people with more digits, if `spoken` is rounded.
+    private let precise: String?
     /// The number by which values are ranked, or `nil` if there is none.
     package let number: Double?
 
-    package init(_ text: String, spoken: String? = nil, number: Double? = nil) {
+    package init(
+      _ text: String, spoken: String? = nil, precise: String? = nil, number: Double? = nil
+    ) {
       (self.text, self.spoken, self.number) = (text, spoken ?? text, number)
+      self.precise = precise
+    }
+
+    /// Returns the value with more digits, if rounding makes it read like the other side of a change.
+    package func distinguished(from other: Value?) -> Value {
+      guard let precise, spoken == other?.spoken else { return self }
+
+      var value = self
+      value.spoken = precise
+      return value
     }
   }
 

@@ -6,16 +6,14 @@ internal import Syntax
 struct ShownFacts {
   /// A JSON report has every figure at full precision.
   private let isJSON: Bool
-  /// Whether the page was written by `table -v`, which lists every event.
-  private let hasDetails: Bool
   /// The times in the page's table of components, which shows only the slowest event of each.
   private let componentTimes: [String]?
   private let assessment: Assessment
 
+  /// `hasDetails` is true for a page from `table -v`, which lists every event.
   init(of assessment: Assessment, in layout: TableLayout, isJSON: Bool, hasDetails: Bool) {
     self.assessment = assessment
     self.isJSON = isJSON
-    self.hasDetails = hasDetails
 
     let times = FailoverTimes(events: assessment.timelineEvents)
     let components: [FailureClass] = [.etcdMember, .apiServer, .loadBalancer]
@@ -46,13 +44,9 @@ struct ShownFacts {
     let earliest = bounds.count > 1 ? bounds[0] : 0
     if isJSON { return earliest...latest }
 
-    func tenths(_ seconds: Double) -> Double { (seconds * 10).rounded() / 10 }
-    if timing == .etcdElection, hasDetails { return tenths(earliest)...tenths(latest) }
-
-    // The result of a limit on the takeover time has one more digit.
     let isTakeover = timing == .controllerManagerTakeover || timing == .schedulerTakeover
-    let hasLimit = assessment.cluster.stated.requirements?.controllerTakeover != nil
-    return earliest.rounded(.down)...(isTakeover && hasLimit ? tenths(latest) : latest.rounded(.up))
+    let shownLatest = isTakeover ? assessment.roundedTakeover(latest) : latest.rounded(.up)
+    return earliest.rounded(.down)...shownLatest
   }
 
   static func text(_ range: ClosedRange<Double>) -> String {

@@ -24,8 +24,8 @@ enum ConnectionNotes {
   static func hang(_ assessment: Assessment) -> String {
     let balancers = assessment.balancersKeepingConnections
     let names = balancers.map(\.machineName).uniqued
-    let takeover = assessment.timing(.takeoverAfterHang).latestSeconds.map {
-      ", and a controller manager or scheduler takeover can take \(Int($0.rounded(.up))) s"
+    let takeover = assessment.timing(.takeoverAfterHang).latestDigits.map {
+      ", and a controller manager or scheduler takeover can take \($0) s"
     }
     let fix =
       balancers.contains { $0.format == .haproxy }

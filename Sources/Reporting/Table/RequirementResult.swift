@@ -104,9 +104,8 @@ package struct RequirementResult {
       id = "takeover/\(duration)"
       text = "controller and scheduler failover within \(duration)"
       demand = "fail over within \(duration)"
-      let tenths = Int(((latest.values.max() ?? 0) * 10).rounded())
       if status != .notProven {
-        detail = "up to \(tenths.decimals(per: 10)) s"
+        detail = "up to \(assessment.takeoverDigits(latest.values.max() ?? 0)) s"
       } else if Component.electing.contains(where: assessment.lacksOnlyEtcdTimings) {
         detail = "etcd's timings are unknown"
       } else {

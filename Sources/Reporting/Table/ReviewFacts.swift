@@ -175,27 +175,14 @@ enum ReviewFacts {
   /// Returns the footnote on leader failover times for the controllers and etcd.
   static func takeover(_ assessment: Assessment) -> String {
     let leases = leaseTakeover(assessment)
-    let election = assessment.timing(.etcdElection)
-    guard let from = election.earliestSeconds, let to = election.latestSeconds else {
-      return leases
-    }
-    return leases
-      + " If the etcd leader is lost, the election takes \(decimal(from))–\(decimal(to)) s."
-  }
-
-  /// Formats seconds with at most one decimal place.
-  private static func decimal(_ seconds: Double) -> String {
-    Int((seconds * 10).rounded()).decimals(per: 10)
+    guard let election = assessment.timing(.etcdElection).spoken else { return leases }
+    return leases + " If the etcd leader is lost, the election takes \(election)."
   }
 
   private static func leaseTakeover(_ assessment: Assessment) -> String {
     let managers = assessment.takeover(of: .controllerManager)
     let schedulers = assessment.takeover(of: .scheduler)
-    let range = { (takeover: FailoverTime) -> String? in
-      guard let from = takeover.earliestSeconds, let to = takeover.latestSeconds else { return nil }
-      return "\(Int(from.rounded(.down)))–\(Int(to.rounded(.up))) s"
-    }
-    switch (range(managers), range(schedulers)) {
+    switch (managers.spoken, schedulers.spoken) {
     case (let manager?, let scheduler?) where manager == scheduler:
       return
         "A standby controller manager or scheduler takes over after \(manager), plus the time to "

@@ -6,7 +6,7 @@ internal import Syntax
 /// that prints different bytes for unchanged input, so that committed tables are compared by their
 /// facts until they are updated.
 struct TableLayout: Equatable {
-  static let current = TableLayout(number: 19)
+  static let current = TableLayout(number: 20)
   /// The layout of tables written before layouts were numbered.
   static let first = TableLayout(number: 1)
 

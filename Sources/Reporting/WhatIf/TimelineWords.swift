@@ -1,24 +1,10 @@
 internal import FaultTolerance
 
 extension FailoverTime {
-  /// The range in whole seconds, rounded outward, such as `13–24 s`; `nil` if it is unknown.
-  var spoken: String? {
-    if isUnbounded { return "no limit" }
-    guard let earliestSeconds, let latestSeconds else { return nil }
-    let from = Self.whole(earliestSeconds.rounded(.down))
-    let to = Self.whole(latestSeconds.rounded(.up))
-    if from == 0 { return "up to \(to) s" }
-    return from == to ? "\(to) s" : "\(from)–\(to) s"
-  }
-
-  private static func whole(_ seconds: Double) -> Int { Int(min(max(0, seconds), 1e12)) }
-
   /// The sentence for this time as that of client errors.
   var clientErrorSentence: String {
     if isUnbounded { return "Clients can see errors or delays until the failure is repaired." }
-    return latestSeconds.map {
-      "Clients can see errors for up to \(Self.whole($0.rounded(.up))) s."
-    }
+    return latestDigits.map { "Clients can see errors for up to \($0) s." }
       ?? "It is unknown how long clients can see errors."
   }
 }

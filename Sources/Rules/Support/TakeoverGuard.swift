@@ -22,7 +22,7 @@ extension ClusterView {
     result.fixes = zip(violation.fixes, times).filter { $1 == nil }.map(\.0)
     guard result.fixes.isEmpty else { return result }
 
-    let seconds = Int((quickest * 10).rounded(.up)).decimals(per: 10)
+    let seconds = assessment.takeoverDigits(quickest)
     result.notes.append(
       "this is not fixed automatically, because a takeover could then take \(seconds) s, "
         + "and the limit is \(GoDuration.format(limit))")

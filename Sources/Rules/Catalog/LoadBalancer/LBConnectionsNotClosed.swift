@@ -58,9 +58,9 @@ struct LBConnectionsNotClosed: Rule {
       "\(Words.listed(names)) \(names.count == 1 ? "leaves" : "leave") connections to a dead node "
         + "open, so connected clients hang for up to \(Assessment.clientPingSeconds) s", at: first)
     violation.related = places.dropFirst().map { .init("also here", at: $0) }
-    if let latest = view.assessment.timing(.takeoverAfterHang).latestSeconds {
+    if let latest = view.assessment.timing(.takeoverAfterHang).latestDigits {
       let components = Words.listed(view.failover.componentsUsingEndpoint.map(\.program))
-      violation.notes = ["a takeover of \(components) can take \(Int(latest.rounded(.up))) s"]
+      violation.notes = ["a takeover of \(components) can take \(latest) s"]
       violation.grade = Self.controllersAffectedGrade
     }
     violation.setFix(

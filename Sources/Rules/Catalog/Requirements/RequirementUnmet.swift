@@ -98,9 +98,11 @@ struct RequirementUnmet: Rule {
     case .availability:
       return "availability requirement is not met: \(failureReason([], .apiWrite, view))"
     case .takeover(let limit, let latest):
-      let slow = outcome.slowComponents.map { (name: $0.program, time: seconds(latest[$0] ?? 0)) }
+      let slow = outcome.slowComponents.map {
+        (name: $0.program, time: view.assessment.takeoverDigits(latest[$0] ?? 0))
+      }
       let clauses = slow.map(\.time).uniqued.map { time in
-        "\(Words.listed(slow.filter { $0.time == time }.map(\.name))) can take \(time)"
+        "\(Words.listed(slow.filter { $0.time == time }.map(\.name))) can take \(time) s"
       }
       return
         "takeover requirement of \(GoDuration.format(limit)) is not met: \(Words.listed(clauses)) to fail over"
@@ -180,9 +182,5 @@ struct RequirementUnmet: Rule {
     let rest = hundredths % 100
     if rest == 0 { return text }
     return "\(text).\(rest < 10 ? "0" : "")\(rest)"
-  }
-
-  private func seconds(_ value: Double) -> String {
-    Int((value * 10).rounded()).decimals(per: 10) + "s"
   }
 }
