@@ -25,7 +25,7 @@ struct FigureChanges {
     let real = Self.changes(from: old, to: new)
     let shared = Self.changes(
       from: sharedBase, to: sharedHead, withDefaultTimingsOf: repairedTimings)
-    var facts = real.map { Self.judging($0, by: shared) }
+    var facts = real.map { Self.withSharedDirection($0, from: shared) }
 
     // A new fact can also hide a loss, if it lowers the figure of the base just as far.
     facts += shared.filter { loss in
@@ -47,19 +47,19 @@ struct FigureChanges {
   var regressions: [DiffReport.Fact] { facts.filter { $0.direction == .worse } }
 
   /// Returns a change with the direction that the same figure has on the shared facts.
-  private static func judging(_ change: DiffReport.Fact, by shared: [DiffReport.Fact])
+  private static func withSharedDirection(_ change: DiffReport.Fact, from shared: [DiffReport.Fact])
     -> DiffReport.Fact
   {
     let sharedDirection = shared.first { $0.isSameFigure(as: change) }?.direction
     guard sharedDirection != change.direction else { return change }
 
-    var judged = change
-    judged.direction = sharedDirection == .worse ? .worse : .changed
-    // A gain that only comes from knowing less is not worth a line, and without a number it gets none.
+    var result = change
+    result.direction = sharedDirection == .worse ? .worse : .changed
+    // This gain only comes from knowing less. Dropping its number keeps it out of the text report.
     if change.direction == .better, change.service != nil {
-      judged.after = DiffReport.Value(change.after.text, spoken: change.after.spoken)
+      result.after = DiffReport.Value(change.after.text, spoken: change.after.spoken)
     }
-    return judged
+    return result
   }
 
   // MARK: Changes
