@@ -90,6 +90,16 @@ extension TopologyEdit {
       remaining.removeAll { $0 == change }
     }
 
+    // Only etcd can promote a learner, so the line must not claim more than the edit.
+    for change in part {
+      guard case .promote(let names) = change else { continue }
+      for member in cluster.etcd.members where names.contains(member.name) {
+        located.append(
+          locate("mark the etcd learner \(member.name) as a voting member", near: member.span))
+      }
+      remaining.removeAll { $0 == change }
+    }
+
     if remaining.contains(.shareEndpoint),
       let changes = endpointChanges(of: option, wording: wording)
     {

@@ -6,12 +6,30 @@ internal import Syntax
 extension TopologyWriter {
   /// The user's tasks, as imperatives.
   var followUps: [String] {
-    var tasks: [String] = []
+    var tasks = promotionTasks
     if let subnetTask { tasks.append(subnetTask) }
     if let sharedEndpointTask { tasks.append(sharedEndpointTask) }
     if let certificateTask { tasks.append(certificateTask) }
     if let dnsTask { tasks.append(dnsTask) }
     return tasks
+  }
+
+  /// A task for each learner that the edited file describes as a voting member.
+  private var promotionTasks: [String] {
+    let learners = cluster.etcd.members.filter { member in
+      option.changes.contains { change in
+        if case .promote(let names) = change { names.contains(member.name) } else { false }
+      }
+    }
+    return learners.map { learner in
+      if let promoter = cluster.stated.presence.learnerPromoter {
+        return "check that \(promoter.rawValue) has promoted \(learner.name), which it does once "
+          + "the learner has caught up"
+      }
+      let command = "etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))"
+      let lookup = learner.id == nil ? ", with the ID from `etcdctl member list`" : ""
+      return "once \(learner.name) has caught up, run `\(command)`\(lookup)"
+    }
   }
 
   private var subnetTask: String? {

@@ -102,7 +102,7 @@ package enum FixText {
   /// The past tense of each verb that the title of a fix may start with.
   package static let pastForms: [String: String] = {
     let regular = """
-      add advertise announce change correct delete disable enable end fix list listen lower match move \
+      add advertise announce change correct delete disable enable end fix list listen lower mark match move \
       place point probe promote quote raise remove rename replace update use
       """
     let others = [
