@@ -11,6 +11,11 @@ struct ExampleHints {
   private static let limit = 4
   /// The most examples that are chosen for their words, which leaves room for the main options.
   private static let matchLimit = 2
+  /// The options that users guess by their meaning, which no spelling leads to.
+  private static let synonyms = [
+    "--master": "--control-planes", "--masters": "--control-planes",
+    "--control-plane-nodes": "--control-planes", "--tolerate": "--survive",
+  ]
 
   private let command: any ParsableCommand.Type
   /// The arguments after the command's name, without values after `=`.
@@ -36,10 +41,14 @@ struct ExampleHints {
     return word.hasPrefix("-") || word == "help" ? nil : word
   }
 
-  /// Whether an unknown option is a typo of one that exists.
-  var hasMisspelledOption: Bool {
+  /// The first option that the command does not have.
+  var unknownOption: String? { unknownOptions.first }
+
+  /// Returns the option of this command that the user probably meant by an unknown one.
+  func option(meantBy unknown: String) -> String? {
     let names = Help.helpPage(of: command, named: "").optionNames
-    return unknownOptions.contains { Spelling.nearest(to: $0, among: names) != nil }
+    if let synonym = Self.synonyms[unknown], names.contains(synonym) { return synonym }
+    return Spelling.nearest(to: unknown, among: names)
   }
 
   /// The examples to print after a usage error. If only a value or a combination is wrong, they are

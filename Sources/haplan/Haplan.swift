@@ -89,12 +89,6 @@ struct Haplan: ParsableCommand {
     }
   }
 
-  /// Returns the parser's message without its suggestion, which ends the first line.
-  private static func withoutSuggestion(_ text: String) -> String {
-    guard let start = text.firstRange(of: " Did you mean '")?.lowerBound else { return text }
-    return String(text[..<start] + text[start...].drop { !$0.isNewline })
-  }
-
   /// The value of `-o`, if it looks like a file name. No format has a dot or a slash.
   private static var fileGivenAsFormat: String? {
     let words = CommandLine.arguments
@@ -140,18 +134,28 @@ struct Haplan: ParsableCommand {
     return .done
   }
 
+  /// Returns the error for an unknown command or option, which replaces the parser's. The parser calls
+  /// a command an unexpected argument, and it checks an unknown option's value as a path first.
+  private static func unknownWordError(_ hints: ExampleHints, suggestsOption: Bool) -> String? {
+    if let name = hints.unknownCommand { return "unknown command `\(Visible.text(name))`" }
+    guard let option = hints.unknownOption else { return nil }
+
+    let error = "Unknown option '\(Visible.text(option))'."
+    guard suggestsOption, let meant = hints.option(meantBy: option) else { return error }
+    return "\(error) Did you mean '\(meant)'?"
+  }
+
   /// Prints the parser's error, followed by the commands that the user may have meant.
   private static func printUsageError(_ text: String) {
     let hints = ExampleHints(arguments: arguments)
     let meant = meantCommands.map { "'haplan \($0)'" }
 
-    // The parser suggests the flag with the closest spelling, however distant that is.
-    let message = meant.isEmpty && hints.hasMisspelledOption ? text : withoutSuggestion(text)
-    var problem = message.trimmingPrefix("Error: ").replacing("[<paths> ...]", with: "[PATHS...]")
+    var problem = text.trimmingPrefix("Error: ").replacing("[<paths> ...]", with: "[PATHS...]")
       .replacing("[<options>]", with: "[options]")
-    // The parser's first line would call a command an unexpected argument.
-    if let name = hints.unknownCommand, let usage = problem.ranges(of: "\nUsage: ").last {
-      problem = "unknown command `\(Visible.text(name))`" + problem[usage.lowerBound...]
+    if let reason = unknownWordError(hints, suggestsOption: meant.isEmpty),
+      let usage = problem.ranges(of: "\nUsage: ").last
+    {
+      problem = reason + problem[usage.lowerBound...]
     }
     Output.printToStandardError("haplan: \(problem)\n")
 

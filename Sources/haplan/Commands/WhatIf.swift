@@ -53,20 +53,30 @@ struct WhatIf: ClusterCommand {
     if allSingle, allPairs {
       throw ValidationError("--all-single and --all-pairs cannot be used together")
     }
-    for (flag, names) in [("--fail", fail), ("--maintain", maintain)] {
-      guard let last = names.last, let stray = input.paths.first(where: Self.mayBeMachine) else {
-        continue
-      }
-      throw ValidationError(
-        "there is no file `\(Visible.text(stray))`; separate several names with commas, as in "
-          + "\(flag) \(Visible.text(last + "," + stray))")
-    }
+    try rejectMachinesGivenAsPaths()
   }
 
-  /// Returns whether an argument is no input, and so may have been meant for the option before it.
+  /// Throws if a name was meant for an option. Otherwise, the result would be that of another scenario.
+  private func rejectMachinesGivenAsPaths() throws {
+    let strays = input.paths.filter(Self.mayBeMachine)
+    guard let stray = strays.first else { return }
+
+    let problem = "there is no file `\(Visible.text(stray))`"
+    for (flag, names) in [("--fail", fail), ("--maintain", maintain)] {
+      guard let last = names.last else { continue }
+      let list = Visible.text(([last] + strays).joined(separator: ","))
+      throw ValidationError("\(problem); separate several names with commas, as in \(flag) \(list)")
+    }
+
+    let list = Visible.text(strays.joined(separator: ","))
+    throw ValidationError("\(problem); to simulate a failure, pass --fail \(list)")
+  }
+
+  /// Returns whether an argument is no input, and so may be the name of a machine or a failure domain.
   private static func mayBeMachine(_ path: String) -> Bool {
-    path != "-" && !path.hasPrefix("live:") && !path.hasSubstring("/") && !path.hasSuffix(".yaml")
-      && System.kind(of: path) == nil
+    let looksLikeFile =
+      path.hasSubstring("/") || [".yaml", ".yml", ".json", ".ini"].contains(where: path.hasSuffix)
+    return path != "-" && !path.hasPrefix("live:") && !looksLikeFile && System.kind(of: path) == nil
   }
 
   func run() throws {
