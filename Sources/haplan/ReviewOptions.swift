@@ -39,12 +39,13 @@ struct ReviewOptions: ParsableArguments {
     help:
       "Show the availability, given the fraction of time that a type is down: machine=0.004. Repeatable.",
     transform: PlanFlag.failing)
-  var assume: [(name: String, failing: FailureRate)] = []
+  var assume: AssumedRates = []
 
   /// Adds these options to a request.
   func apply(to request: inout InputRequest) {
     request.options.survive = survive
-    request.options.failureRates = Dictionary(assume.map { ($0.name, $0.failing) }) { $1 }
+    request.options.failureRates = assume.byType
+    assume.warnAboutAvailabilities()
   }
 
   /// Throws if `--assume` names a type that none of the clusters has, because it would change nothing.

@@ -63,9 +63,9 @@ struct PlanDetails {
 
   private var downtime: String? {
     guard request.failureRates != nil else { return nil }
-    let minutes = SignificantDigits.two(best.unavailability * Requirements.minutesPerYear)
+    let downtime = YearlyDowntime(unavailability: best.unavailability).rounded
     return
-      "API writes are down about \(minutes) minutes per year, given your assumptions and independent failures"
+      "API writes are down about \(downtime) a year, given your assumptions and independent failures"
   }
 
   private var alternatives: [String] {

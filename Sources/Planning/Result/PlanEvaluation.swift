@@ -76,7 +76,7 @@ struct PlanEvaluation {
     return dependencyDowntimeShortfall
       ?? Shortfall(
         reason: "the required availability is not met: API writes are down about "
-          + "\(Self.minutes(unavailability)) minutes per year", isCertain: false)
+          + "\(Self.downtime(unavailability))", isCertain: false)
   }
 
   private func shortfall(of goal: Requirements.Survive, _ witness: [Element]) -> Shortfall {
@@ -108,7 +108,7 @@ struct PlanEvaluation {
     else { return nil }
     return Shortfall(
       reason: "the required availability is not met: outages of \(Self.names(causes)) alone stop "
-        + "API writes for about \(Self.minutes(share)) minutes per year\(Self.remedy(causes))",
+        + "API writes for about \(Self.downtime(share))\(Self.remedy(causes))",
       isCertain: areFixed(causes))
   }
 
@@ -129,8 +129,8 @@ struct PlanEvaluation {
     causes.firstResult(\.remedy).map { ". To fix it, \($0)" } ?? ""
   }
 
-  private static func minutes(_ unavailability: Double) -> String {
-    SignificantDigits.two(unavailability * Requirements.minutesPerYear)
+  private static func downtime(_ unavailability: Double) -> String {
+    "\(YearlyDowntime(unavailability: unavailability).rounded) a year"
   }
 
   // MARK: Findings

@@ -13,13 +13,20 @@ extension Assessment {
 
   /// Returns the availability and the downtime for a fraction of the time.
   func availabilityWords(unavailability share: Double) -> (percentage: String, downtime: String) {
-    let (amount, unit) = RequirementResult.yearlyDowntime(share)
-    // A requirement shows the figure with two decimals, and a page must not have two figures.
-    let downtime =
-      cluster.stated.requirements?.unavailability == nil
-      ? "about \(SignificantDigits.two(amount)) \(unit) a year"
-      : RequirementResult.downtime(share)
+    let prefix = hasAvailabilityRequirement ? "" : "about "
+    let downtime = "\(prefix)\(yearlyDowntime(unavailability: share)) a year"
     return (Self.availabilityPercentage(unavailability: share), downtime)
+  }
+
+  /// Returns the downtime in a year, such as `34 minutes`.
+  func yearlyDowntime(unavailability share: Double) -> String {
+    // A requirement shows the figure with two decimals, and a page must not have two figures.
+    let downtime = YearlyDowntime(unavailability: share)
+    return hasAvailabilityRequirement ? downtime.precise : downtime.rounded
+  }
+
+  private var hasAvailabilityRequirement: Bool {
+    cluster.stated.requirements?.unavailability != nil
   }
 
   /// The availability of API writes, with the rates behind it; empty without failure rates.
@@ -94,7 +101,12 @@ extension Assessment {
   /// it adds that and the mean time between failures (MTBF).
   private func phrase(_ rate: FailureRate, _ elements: [Element]) -> String {
     let subject = subject(for: elements)
-    let share = "down \(SignificantDigits.two(rate.unavailability * 100))% of the time"
+    // Two digits would round 99.5% up to 100%.
+    let percentage =
+      rate.unavailability > 0.5
+      ? RequirementResult.percent(rate.unavailability)
+      : SignificantDigits.two(rate.unavailability * 100) + "%"
+    let share = "down \(percentage) of the time"
     guard let repair = rate.repairHours, rate.unavailability > 0 else {
       return "\(subject) \(share)"
     }

@@ -151,24 +151,13 @@ package struct RequirementResult {
   }
 
   /// Formats a fraction with up to five decimals: 0.9995 gives `99.95%`.
-  private static func percent(_ share: Double) -> String {
+  static func percent(_ share: Double) -> String {
     "\(Int((share * 1e7).rounded()).decimals(per: 100_000))%"
   }
 
   /// Returns the downtime for a fraction of the time, as every report writes it.
   static func downtime(_ share: Double) -> String {
-    let (amount, unit) = yearlyDowntime(share)
-    return "\(Int((amount * 100).rounded()).decimals(per: 100)) \(unit) a year"
-  }
-
-  /// Returns the downtime for a fraction of the time, in a unit that keeps the number small.
-  static func yearlyDowntime(_ share: Double) -> (amount: Double, unit: String) {
-    let minutes = share * Requirements.minutesPerYear
-    if minutes < 2 { return (minutes * 60, "seconds") }
-    if minutes < 120 { return (minutes, "minutes") }
-
-    let hours = minutes / 60
-    return hours < 72 ? (hours, "hours") : (hours / 24, "days")
+    "\(YearlyDowntime(unavailability: share).precise) a year"
   }
 }
 

@@ -59,8 +59,8 @@ extension PlanCommand {
 
     for entry in cost { request.costs[entry.name] = entry.cost }
     if !assume.isEmpty {
-      let failureRates = Dictionary(assume.map { ($0.name, $0.failing) }) { _, last in last }
-      request.failureRates = FailureRates(classes: failureRates, elements: [:])
+      request.failureRates = FailureRates(classes: assume.byType, elements: [:])
+      assume.warnAboutAvailabilities()
     }
 
     request.kubernetesVersion = kubernetesVersion ?? request.kubernetesVersion
