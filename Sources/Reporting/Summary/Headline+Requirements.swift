@@ -12,6 +12,8 @@ extension Headline {
     var loss: String?
     /// Whether the headline ends with the failure domains that break the requirement.
     var isInHeadline = false
+    /// Whether the headline's subject is not the cluster, as in "etcd and the API servers survive".
+    var needsSubject = false
   }
 
   /// The unmet requirements, worded for `title`. There are none for a cluster that is down, whose
@@ -28,12 +30,13 @@ extension Headline {
 
     return unmet.map { outcome in
       let result = RequirementResult(outcome, of: assessment)
-      var demand = Demand(predicate: result.demand, loss: result.loss)
+      var demand = Demand(
+        predicate: result.demand, loss: result.loss, needsSubject: !includesClientAccess)
       guard let failure = outcome.onlyFailure else { return demand }
 
       // The headline already ends with the noun, as in "the loss of any 1 machine".
       if failure.failureClass == .machine, isSurvival, survivedDomains.isEmpty {
-        return Demand(predicate: "survive \(failure.count)")
+        return Demand(predicate: "survive \(failure.count)", needsSubject: demand.needsSubject)
       }
       demand.isInHeadline = failure.count == 1 && markedTypes.contains(failure.failureClass)
       return demand
@@ -55,7 +58,8 @@ extension Headline {
       let losses = Words.listed(others.compactMap(\.loss), "or")
       predicates.insert("survive the loss of \(losses)", at: position)
     }
-    let link = isSurvival ? ", but" : "; the cluster"
+    let subject = others.contains(where: \.needsSubject) ? " the cluster" : ""
+    let link = isSurvival ? ", but\(subject)" : "; the cluster"
     let noun = Words.noun("requirement", for: predicates.count)
     return "\(marked)\(link) does not meet the \(noun) to \(Words.listed(predicates))"
   }
