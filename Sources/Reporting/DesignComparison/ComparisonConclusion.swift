@@ -19,14 +19,18 @@ extension DesignComparison {
         ? "\(names[column]) is down with its current config; run `haplan check` for the cause."
         : "The fault tolerance of \(names[column]) is unknown."
     }
-    let sizes = figures("machines").map { $0?.count ?? .max }
-    guard let base = known.min(by: { sizes[$0] < sizes[$1] }) else {
+    // Of two designs of one size, the weaker is the base, so that the sentence describes a gain.
+    func rank(_ column: Int) -> (size: Int, tolerance: Int) {
+      (sizes[column], toleranceRows.compactMap { $0.figures[column]?.count }.reduce(0, +))
+    }
+    guard let base = known.min(by: { rank($0) < rank($1) }) else {
       return sentences.joined(separator: " ")
     }
-    for column in known where column != base {
-      sentences.append("\(names[column]) \(difference(of: column, from: base)).")
+    if let larger = known.first(where: { $0 != base }) {
+      sentences += tradeOff(of: larger, against: base)
+    } else if let common = commonTolerance(of: known, in: mainRows) {
+      sentences.append("\(common).")
     }
-    sentences += [commonTolerance(of: known)].compactMap(\.self)
     sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses + unmetRequirements
     sentences += assumptions.map(\.text).uniqued.map { text in
       let owners = assumptions.filter { $0.text == text }.map(\.design)
@@ -45,6 +49,9 @@ extension DesignComparison {
     rows.first { $0.id == id }?.figures ?? names.map { _ in nil }
   }
 
+  /// The number of machines in each design. A design of unknown size counts as the largest.
+  var sizes: [Int] { figures("machines").map { $0?.count ?? .max } }
+
   private var toleranceRows: [Row] { rows.filter { $0.group == .tolerance } }
 
   /// The tolerances for whole machines of any kind, and for failure domains.
@@ -55,30 +62,60 @@ extension DesignComparison {
     return toleranceRows.filter { !components.contains($0.id) }
   }
 
-  /// Returns the cost and the gains or losses of one design, as a predicate.
-  private func difference(of column: Int, from base: Int) -> String {
-    func counts(_ figures: [DesignFigure?]) -> (own: Int, base: Int)? {
-      figures[column]?.count.flatMap { own in figures[base]?.count.map { (own, $0) } }
+  /// Returns the sentences on the cost and the gains or losses of one design, and on what both survive.
+  private func tradeOff(of column: Int, against base: Int) -> [String] {
+    let extraMachines = counts(figures("machines"), of: column, and: base).map { $0 - $1 }
+    let cost = extraMachines.flatMap { $0 > 0 ? "needs \(Words.counted($0, "more machine"))" : nil }
+    let effects = effects(of: column, against: base)
+
+    // The effects have the rows that differ, so the shared tolerance is only about the others.
+    let equalRows = mainRows.filter { counts($0.figures, of: column, and: base).map(==) == true }
+    let common = commonTolerance(of: [base, column], in: equalRows)
+    if effects.isEmpty, let common {
+      let size = extraMachines == 0 ? ", with the same number of machines" : ""
+      return [common + (cost.map { ", although \(names[column]) \($0)" } ?? size) + "."]
     }
-    let size = counts(figures("machines")).map {
-      $0 == $1
-        ? "needs the same number of machines" : "needs \(Words.counted($0 - $1, "more machine"))"
-    }
+
+    let opening = extraMachines == 0 ? "With the same number of machines, " : ""
+    let predicates = [cost].compactMap(\.self) + effects
+    let difference = "\(opening)\(names[column]) \(predicates.joined(separator: ", and "))"
+    return [difference, common].compactMap { $0.map { $0 + "." } }
+  }
+
+  /// Returns the counts of two designs in one row, or `nil` unless both are known.
+  private func counts(_ figures: [DesignFigure?], of column: Int, and base: Int) -> (
+    own: Int, base: Int
+  )? {
+    figures[column]?.count.flatMap { own in figures[base]?.count.map { (own, $0) } }
+  }
+
+  /// Returns the gains and losses of one design, as predicates.
+  private func effects(of column: Int, against base: Int) -> [String] {
     // A difference for any machine implies those for the components.
-    let differsInMachines = counts(figures("tolerance/machine")).map(!=) == true
+    let differsInMachines =
+      counts(figures("tolerance/machine"), of: column, and: base).map(!=) == true
     var survived: [String] = []
+    var gained: [String] = []
     var lost: [String] = []
     var spares: [String] = []
     for row in differsInMachines ? mainRows : toleranceRows {
-      guard let (own, other) = counts(row.figures), own != other else { continue }
+      guard let (own, other) = counts(row.figures, of: column, and: base), own != other else {
+        continue
+      }
       if own == 0 {
         lost.append("every \(row.noun) failure")
+      } else if other == 0 {
+        gained.append("any \(Words.counted(own, row.noun))")
       } else if row.id == "tolerance/load-balancer", own < other {
         spares.append("has \(Words.counted(own, "spare load balancer")) instead of \(other)")
       } else {
-        survived.append(
-          "\(Words.counted(own, row.noun)) instead of \(other == 0 ? "none" : "\(other)")")
+        survived.append("\(Words.counted(own, row.noun)) instead of \(other)")
       }
+    }
+
+    // All survived failures share one verb.
+    if !gained.isEmpty {
+      survived.append("\(Words.listed(gained, "or")), which \(names[base]) does not")
     }
     var effects =
       survived.isEmpty ? [] : ["survives the loss of \(survived.joined(separator: ", and of "))"]
@@ -86,28 +123,28 @@ extension DesignComparison {
     if !lost.isEmpty {
       effects.append("unlike \(names[base]), does not survive \(Words.listed(lost, "or"))")
     }
-    // The rows leave out process crashes, so the sentence names the failures that they compare.
-    let compared = mainRows.filter { counts($0.figures) != nil }.map(\.noun)
-    if effects.isEmpty { effects = ["survives the same \(Words.listed(compared)) failures"] }
-    return ([size].compactMap(\.self) + effects).joined(separator: ", and ")
+    return effects
   }
 
-  /// Returns the sentence on the failures that all of these designs survive, or that none does.
-  func commonTolerance(of columns: [Int]) -> String? {
+  /// Returns the clause on the failures in `rows` that all of these designs survive, or on their single
+  /// points of failure.
+  func commonTolerance(of columns: [Int], in rows: [Row]) -> String? {
     let everyone = columns.count == 2 ? "Both" : "All"
     let subject =
       columns.count == names.count && columns.count > 1
       ? everyone : Words.listed(columns.map { names[$0] })
     if columns.allSatisfy({ figures("tolerance/machine")[$0]?.count == 0 }) {
-      return "\(subject) \(columns.count == 1 ? "has" : "have") a single point of failure."
+      return "\(subject) \(columns.count == 1 ? "has" : "have") a single point of failure"
     }
-    let failures = mainRows.compactMap { row -> String? in
-      let least = columns.map { row.figures[$0]?.count ?? 0 }.min() ?? 0
+
+    let failures = rows.compactMap { row -> String? in
+      let least = row.leastCount(among: columns)
       return least > 0 ? "any \(Words.counted(least, row.noun))" : nil
     }
     guard !failures.isEmpty else { return nil }
-    return
-      "\(subject) \(columns.count == 1 ? "survives" : "survive") \(Words.listed(failures, "or"))."
+
+    let verb = columns.count == 1 ? "survives" : "survive"
+    return "\(subject) \(verb) the loss of \(Words.listed(failures, "or"))"
   }
 
   /// Returns a sentence for each type of failure domain that some designs survive, and that is unknown for

@@ -2,53 +2,64 @@ internal import Syntax
 
 /// Renders a comparison in each output format.
 extension DesignComparison {
+  /// The mark of a row that differs between the designs.
+  private static let differenceMark = "*"
+
   /// Returns the lines for a terminal. Designs that do not fit side by side continue in another table.
   package func lines(on terminal: Terminal) -> [String] {
     var lines = terminal.paragraph(conclusion, .strong) + [""]
     var rest = names.indices
     while !rest.isEmpty {
-      let fitting = (1...rest.count).prefix { grid(rest.prefix($0), terminal).fits }.last ?? 1
-      lines += grid(rest.prefix(fitting), terminal).lines + [""]
-      rest = rest.dropFirst(fitting)
+      // Wrapped cells are hard to compare, so they are allowed only to keep two designs together.
+      let counts = (1...rest.count).prefix { count in
+        let grid = grid(rest.prefix(count), terminal)
+        return count <= 2 ? grid.fits : grid.fitsUnwrapped
+      }
+      let count = counts.last ?? 1
+      lines += grid(rest.prefix(count), terminal).lines + [""]
+      rest = rest.dropFirst(count)
     }
-    let legend =
-      groups.flatMap(\.rows).contains(where: \.differs)
-      ? "* marks the rows that differ." : "No row differs."
-    return lines + notes(after: legend).flatMap { terminal.paragraph($0, first: "", rest: "  ") }
+    return lines + notesWithLegend.flatMap { terminal.paragraph($0, first: "", rest: "  ") }
   }
 
-  /// Returns the notes below the table. A single design needs no legend.
-  private func notes(after legend: String) -> [String] {
-    names.count > 1 ? [legend] + notes : notes
+  /// The notes below the table. A single design needs no legend.
+  private var notesWithLegend: [String] {
+    guard names.count > 1 else { return notes }
+
+    let isAnyMarked = groups.flatMap(\.rows).contains(where: \.differs)
+    return [isAnyMarked ? "Rows marked \(Self.differenceMark) differ." : "No row differs."] + notes
   }
 
   private func grid(_ columns: Range<Int>, _ terminal: Terminal) -> TextGrid {
-    var grid = TextGrid(on: terminal, indent: 0)
-    grid.add(["", ""] + names[columns], .strong)
-    for group in groups {
-      grid.add(["", group.title.uppercased()] + columns.map { _ in "" }, .faint)
+    let blanks = columns.map { _ in "" }
+    var grid = TextGrid(on: terminal)
+    grid.add([""] + names[columns], .strong)
+    for (index, group) in groups.enumerated() {
+      if index > 0 { grid.add([""] + blanks) }
+      grid.add([group.title.uppercased()] + blanks, .strong)
       for row in group.rows {
-        grid.add(
-          [row.differs ? "*" : "", row.title] + row.cells[columns], row.differs ? .strong : nil)
+        let cells = ([row.label ?? ""] + row.cells[columns]).map { TextGrid.Cell($0) }
+        grid.add(cells, mark: row.differs ? Self.differenceMark : nil)
       }
     }
     return grid
   }
 
-  /// Returns the table as Markdown, with the rows that differ in bold.
+  private func markedLabel(of row: Row) -> String {
+    (row.label ?? "") + (row.differs ? " \(Self.differenceMark)" : "")
+  }
+
+  /// Returns the table as Markdown, in which only the headings are bold.
   package func markdown() -> [UInt8] {
-    let body = groups.flatMap { group -> [[String]] in
-      let heading = ["*\(group.title)*"] + names.map { _ in "" }
-      let rows = group.rows.map { row -> [String] in
-        let cells = ([row.title] + row.cells).map(Markdown.escaped)
-        return row.differs ? cells.map(Markdown.strong) : cells
-      }
-      return [heading] + rows
+    var body: [[String]] = []
+    for group in groups {
+      body.append([Markdown.strong(group.title)] + names.map { _ in "" })
+      body += group.rows.map { ([markedLabel(of: $0)] + $0.cells).map(Markdown.escaped) }
     }
-    let lines =
-      [Markdown.prose(conclusion), ""] + Markdown.grid([""] + names.map(Markdown.escaped), body)
-      + [""]
-      + notes(after: "Rows that differ are bold.").map { "- \(Markdown.prose($0))" }
+
+    let table = Markdown.grid([""] + names.map(Markdown.escaped), body)
+    let notes = notesWithLegend.map { "- \(Markdown.prose($0))" }
+    let lines = [Markdown.prose(conclusion), ""] + table + [""] + notes
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
@@ -81,12 +92,12 @@ extension DesignComparison {
         "<tbody><tr class=\"group\"><th colspan=\"\(names.count + 1)\" scope=\"rowgroup\">\(group.title)</th></tr>"
       )
       lines += group.rows.map { row in
-        "<tr class=\"\(row.differs ? "differs" : "same")\"><th scope=\"row\">\(HTMLPage.text(row.title))</th>"
+        "<tr class=\"\(row.differs ? "differs" : "same")\"><th scope=\"row\">\(HTMLPage.text(markedLabel(of: row)))</th>"
           + row.cells.map { "<td>\(HTMLPage.text($0))</td>" }.joined() + "</tr>"
       }
       lines.append("</tbody>")
     }
-    let notes = notes(after: "Rows that differ are bold.").map { "<p>\(HTMLPage.prose($0))</p>" }
+    let notes = notesWithLegend.map { "<p>\(HTMLPage.prose($0))</p>" }
     return (lines + ["</table><div class=\"notes\">\(notes.joined())</div>"]).joined(
       separator: "\n")
   }

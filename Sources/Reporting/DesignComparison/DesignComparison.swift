@@ -9,7 +9,10 @@ package struct DesignComparison {
     /// Identifies the figure regardless of wording, such as `tolerance/zone`.
     let id: String
     let group: Group
+    /// The name in JSON and CSV.
     let title: String
+    /// The name in a table for people; `nil` if only JSON and CSV have the row.
+    let label: String?
     /// The thing that a tolerance counts, in the singular.
     var noun = ""
     /// The value of each design; `nil` if the figure does not apply to it.
@@ -17,7 +20,14 @@ package struct DesignComparison {
 
     var values: [String?] { figures.map { $0?.text } }
     var differs: Bool { Set(values).count > 1 }
-    var cells: [String] { values.map { $0 ?? "–" } }
+    var cells: [String] { figures.map { $0?.cell ?? "–" } }
+    /// Whether the figure is unknown for every design that it applies to.
+    var isUnknown: Bool { figures.allSatisfy { $0?.isUnknown ?? true } }
+
+    /// Returns the number of failures that all of these designs are known to survive.
+    func leastCount(among columns: [Int]) -> Int {
+      columns.map { figures[$0]?.count ?? 0 }.min() ?? 0
+    }
   }
 
   /// The sections of the table. The raw value is the heading.
@@ -39,10 +49,9 @@ package struct DesignComparison {
   /// The designs that lack facts which could change their tolerance.
   private(set) var incompleteDesigns: [String] = []
 
-  /// The rows for people by section, without empty sections. The smallest outage is omitted, because
-  /// it may count machines for one design and zones for another.
+  /// The rows for people by section, without empty sections.
   var groups: [(title: String, rows: [Row])] {
-    let shown = allRows.filter { $0.id != "smallestOutage" }
+    let shown = allRows.filter { $0.label != nil && !$0.isUnknown }
     return Group.allCases.map { group in (group.rawValue, shown.filter { $0.group == group }) }
       .filter { !$0.1.isEmpty }
   }
@@ -59,12 +68,10 @@ package struct DesignComparison {
   ) {
     names = designs.map(\.name)
     var caveats: [Caveat] = []
-    var failoverNotes: [String] = []
     for (column, design) in designs.enumerated() {
       let figures = DesignFigures(
         design.assessment, variants: variants(design.assessment), isGenerated: premises != nil)
       add(figures, inColumn: column)
-      failoverNotes += figures.failoverNotes
       caveats += (premises ?? []).map { (.init(label: "Assumed", text: $0), design.name) }
       if figures.isIncomplete { incompleteDesigns.append(design.name) }
       caveats += figures.caveats.map { ($0, design.name) }
@@ -72,8 +79,10 @@ package struct DesignComparison {
     }
     if !costs.isEmpty {
       rows.append(
-        Row(id: "cost", group: .result, title: "cost", figures: costs.map { DesignFigure($0) }))
-      // A plan states its own assumptions.
+        Row(
+          id: "cost", group: .result, title: "cost", label: "cost",
+          figures: costs.map { DesignFigure($0) }))
+      // A plan states its own assumptions and risks.
       caveats = []
       incompleteDesigns = []
       assumptions = []
@@ -82,10 +91,27 @@ package struct DesignComparison {
       caveats += assumptions.map { (.init(label: "Assumed", text: $0.text), $0.design) }
     }
 
-    if !failoverNotes.isEmpty {
-      notes = ["Failover: \(failoverNotes.uniqued.joined(separator: "; "))."]
+    func isLast(_ caveat: Caveat) -> Bool { caveat.line.label == DesignFigures.notCovered }
+    let ordered = caveats.filter { !isLast($0) } + caveats.filter(isLast)
+    notes = ordered.grouped(by: \.line.label).map(note)
+    // In a generated design, only the load balancer is unknown, and a note already says so.
+    if premises == nil, let noteOnUnknownRows { notes.insert(noteOnUnknownRows, at: 0) }
+  }
+
+  /// The note that stands in for the rows that are unknown for every design.
+  private var noteOnUnknownRows: String? {
+    let omitted = allRows.filter { $0.label != nil && $0.isUnknown }
+    if omitted.isEmpty { return nil }
+
+    let phrases = omitted.grouped(by: \.group).map { rows in
+      let titles = Words.listed(rows.map(\.title))
+      return switch rows[0].group {
+      case .failover: "\(titles) failover"
+      case .tolerance: "\(Words.listed(rows.map(\.noun))) fault tolerance"
+      case .size, .result, .requirements: titles
+      }
     }
-    notes += caveats.grouped(by: \.line.label).map(note)
+    return "Unknown for every design: \(phrases.joined(separator: "; "))."
   }
 
   /// Whether there are too many designs to compare each in a sentence. The notes then have the
@@ -95,17 +121,16 @@ package struct DesignComparison {
   /// Fills one column. A figure that the earlier designs lack gets a row after the previous figure.
   private mutating func add(_ figures: DesignFigures, inColumn column: Int) {
     var next = 0
-    for figure in figures.all {
-      let existing = rows.firstIndex { $0.id == figure.id }
+    for own in figures.rows {
+      let existing = rows.firstIndex { $0.id == own.id }
       if existing == nil {
-        let row = Row(
-          id: figure.id, group: figure.group, title: figure.title, noun: figure.noun,
-          figures: names.map { _ in nil })
+        var row = own
+        row.figures = names.map { _ in nil }
         rows.insert(row, at: next)
       }
 
       let index = existing ?? next
-      rows[index].figures[column] = figure.value
+      rows[index].figures[column] = own.figures[0]
       next = index + 1
     }
   }
@@ -121,10 +146,20 @@ package struct DesignComparison {
       if owners.count == names.count {
         shared.append(group[0].line.text)
       } else {
-        particular.append("\(group[0].line.text) (\(Words.listed(owners)))")
+        particular.append("\(group[0].line.text) (\(designs(named: owners)))")
       }
     }
     return "\(caveats[0].line.label): \((shared + particular).joined(separator: "; "))."
+  }
+
+  /// Returns a phrase for some of the designs, which is their etcd topology if no other design has it.
+  private func designs(named owners: [String]) -> String {
+    let topologies = figures("topology")
+    for topology in ["stacked", "external"] {
+      let designs = names.indices.filter { topologies[$0]?.text == topology }.map { names[$0] }
+      if owners.count > 1, designs == owners { return "with \(topology) etcd" }
+    }
+    return Words.listed(owners)
   }
 
   /// Compares the clusters of several paths. Those with the same name go by their paths.

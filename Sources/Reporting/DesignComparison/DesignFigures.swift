@@ -3,112 +3,108 @@ internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
-/// One cell of a comparison.
-struct DesignFigure {
-  /// The meaning of a cell, for the conclusion.
-  enum Meaning: Equatable {
-    case count(Int)
-    case down
-    case requirement(isMet: Bool)
-  }
-
-  let text: String
-  /// `nil` if a count is unknown or only a bound, or if nothing depends on the value.
-  let meaning: Meaning?
-
-  init(_ text: String, meaning: Meaning? = nil) {
-    self.text = text
-    self.meaning = meaning
-  }
-
-  /// Returns a number of failures, or `nil` if it is unknown.
-  static func tolerance(_ tolerance: FailureTolerance) -> DesignFigure? {
-    if let count = tolerance.proven { return DesignFigure("\(count)", meaning: .count(count)) }
-    return tolerance.limit.map { DesignFigure("unknown (at most \($0))") }
-  }
-
-  /// Returns a failover time, which is `nil` if it is unknown.
-  static func time(_ words: String?) -> DesignFigure { DesignFigure(words ?? "unknown") }
-
-  var count: Int? { if case .count(let count) = meaning { count } else { nil } }
-}
-
 /// The column of one design, from the figures of `diff` and of its own table.
 struct DesignFigures {
-  private(set) var all:
-    [(id: String, group: DesignComparison.Group, title: String, noun: String, value: DesignFigure)] =
-      []
+  /// The label of the last note.
+  static let notCovered = "Not covered"
+
+  /// The design's rows, each with one figure.
+  private(set) var rows: [DesignComparison.Row] = []
   /// The limits of the figures, with one clause each.
   private(set) var caveats: [Summary.Line] = []
   /// The assumptions without which the design would survive fewer failures.
   private(set) var decisiveAssumptions: [String] = []
-  /// The clauses that explain the failover times.
-  private(set) var failoverNotes: [String] = []
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
   let isIncomplete: Bool
+  /// Whether the design comes from options. It then has no load balancer on purpose, so that is not
+  /// a missing fact.
+  private let isGenerated: Bool
 
-  /// `variants` are the same design under the requirements of the other designs. A design that
-  /// `isGenerated` has no load balancer on purpose, so that is not a missing fact.
+  /// `variants` are the same design under the requirements of the other designs.
   init(_ described: Assessment, variants: [Assessment], isGenerated: Bool) {
     let assessment = described.typicalTopology?.assessment ?? described
     let table = assessment.isPartial ? nil : ComponentTable(assessment)
-    let components = table?.rows ?? []
+    self.isGenerated = isGenerated
     isIncomplete =
       !isGenerated && (described.typicalTopology != nil || !assessment.coversClientAccess)
-    addSize(assessment)
-    addTolerance(assessment, components: components)
-    if let table { addFailover(assessment, table: table) }
 
-    let isDown = assessment.status(of: .controlPlane) == .down
-    let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
-      cut.first.map { Words.counted(cut.count, Words.noun(of: $0.failureClass)) }
-    }
-    add(
-      "smallestOutage", .result, "outage after losing",
-      DesignFigure(isDown ? "already down" : outage ?? "unknown"))
-    if let (percentage, downtime) = described.availabilityWords {
-      add("availability", .result, "API availability", DesignFigure(percentage))
-      add("downtime", .result, "downtime", DesignFigure(downtime))
-    }
-    for result in ([described] + variants).flatMap(RequirementResult.all).uniqued(by: \.id) {
-      let meaning: DesignFigure.Meaning? =
-        result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
-      add(
-        "requirement/\(result.id)", .requirements, result.text,
-        DesignFigure(result.result, meaning: meaning))
-    }
     var summary = described.summaryWithoutFix
     if isGenerated { summary.unknown.removeAll(where: \.isAboutClientAccess) }
+    caveats = [Summary.Line]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
+    if isGenerated { addCaveat(Self.notCovered, "the load balancer (LB)") }
+    if assessment.cluster.spansSites { addCaveat(Self.notCovered, "latency between sites") }
+
+    addSize(assessment)
+    addTolerance(assessment, components: table?.rows ?? [])
+    if let table { addFailover(assessment, table: table) }
+    addSmallestOutage(assessment)
+    addAvailability(described)
+    addRequirements(([described] + variants).flatMap(RequirementResult.all).uniqued(by: \.id))
+
     // An unmet requirement has its own row, whichever design states it.
     let errors = summary.errors.count { $0 != Catalog.unmetRequirement.name }
     if errors > 0 {
-      add("errors", .result, "config errors", DesignFigure("\(errors)"))
+      // A generated design has no config, and its only error is the single point of failure.
+      add("errors", .result, "config errors", DesignFigure("\(errors)"), isShown: !isGenerated)
     }
-    caveats = [Summary.Line]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
-    if described.availabilityWords != nil {
-      caveats += [Summary.Line]("Failure rates", described.failureRatePhrases)
-      caveats += [Summary.Line]("Left out of the availability", described.availabilityOmissions)
-    }
+
     decisiveAssumptions = described.reviewAssumptions.map(\.text)
     if assessment.elements(of: .loadBalancer).isEmpty,
       assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
     {
       decisiveAssumptions.append("the managed load balancer stays up")
     }
-    if isGenerated {
-      caveats += [Summary.Line](
-        "Not covered", ["the load balancer, which decides the failover times that are unknown"])
-    }
-    if assessment.cluster.spansSites {
-      caveats += [Summary.Line]("Not covered", ["latency between sites"])
-    }
   }
 
   private mutating func add(
     _ id: String, _ group: DesignComparison.Group, _ title: String, _ value: DesignFigure,
-    counting noun: String = ""
+    label: String? = nil, counting noun: String = "", isShown: Bool = true
   ) {
-    all.append((id, group, title, noun, value))
+    rows.append(
+      DesignComparison.Row(
+        id: id, group: group, title: title, label: isShown ? label ?? title : nil, noun: noun,
+        figures: [value]))
+  }
+
+  private mutating func addCaveat(_ label: String, _ text: String) {
+    caveats.append(Summary.Line(label: label, text: text))
+  }
+
+  private mutating func addSmallestOutage(_ assessment: Assessment) {
+    let isDown = assessment.status(of: .controlPlane) == .down
+    let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
+      cut.first.map { Words.counted(cut.count, Words.noun(of: $0.failureClass)) }
+    }
+    // It may count machines for one design and zones for another, which would mislead a reader.
+    add(
+      "smallestOutage", .result, "outage after losing",
+      DesignFigure(isDown ? "already down" : outage ?? "unknown"), isShown: false)
+  }
+
+  private mutating func addAvailability(_ assessment: Assessment) {
+    guard let (percentage, downtime) = assessment.availabilityWords,
+      let share = assessment.unavailability(of: .apiWrite)
+    else { return }
+
+    add("availability", .result, "API availability", DesignFigure(percentage))
+    add(
+      "downtime", .result, "downtime",
+      DesignFigure(downtime, cell: assessment.yearlyDowntime(unavailability: share)),
+      label: "downtime per year")
+    addCaveat("Failure rates", assessment.failureRatePhrases.joined(separator: ", "))
+    addCaveat(Self.notCovered, "downtime from other failures, failover or maintenance")
+  }
+
+  private mutating func addRequirements(_ results: [RequirementResult]) {
+    for result in results {
+      let meaning: DesignFigure.Meaning? =
+        result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
+      // For generated designs, one note says that no result covers the load balancer.
+      let cell = isGenerated ? result.status.word : result.result
+      add(
+        "requirement/\(result.id)", .requirements, result.text,
+        DesignFigure(result.result, cell: cell, meaning: meaning))
+    }
   }
 
   private mutating func addSize(_ assessment: Assessment) {
@@ -153,28 +149,37 @@ struct DesignFigures {
       add(
         "tolerance/\(type.name)", .tolerance,
         (type == .machine ? "any " : "") + Words.plural(of: type), value,
+        label: type == .machine ? "machines of any kind" : nil,
         counting: Words.noun(of: type))
       guard type == .machine else { continue }
       add(
         "tolerance/control-plane-node", .tolerance, "control-plane nodes",
-        down ?? (tolerance == .unknown ? nil : nodeTolerance(assessment))
-          ?? DesignFigure("unknown"),
+        down ?? (tolerance == .unknown ? nil : nodeTolerance(assessment)) ?? .unknown,
         counting: "control-plane node")
     }
   }
 
   private mutating func addFailover(_ assessment: Assessment, table: ComponentTable) {
+    let unknown = isGenerated ? DesignFigure("unknown", cell: "depends on LB") : .unknown
+    func figure(_ time: String?) -> DesignFigure { time.map { DesignFigure($0) } ?? unknown }
+
     for row in table.rows where row.canFailOver && !row.isSecondaryEtcd {
-      var time = row.failover
-      if row.failureClass == .etcdMember {
-        let election = assessment.timing(.etcdElection).spoken
-        add("failover/etcd-election", .failover, "etcd election", .time(election))
-        time = Self.clientErrorsAfterMemberLoss(assessment)
-        failoverNotes = Self.notesOnMemberLoss(assessment, reconnection: table.reconnection)
+      let id = "failover/\(row.failureClass.name)"
+      let title = Words.noun(of: row.failureClass)
+      guard row.failureClass == .etcdMember else {
+        add(id, .failover, title, figure(row.failover))
+        continue
       }
+
+      let election = assessment.timing(.etcdElection).spoken.map { DesignFigure($0) }
+      add("failover/etcd-election", .failover, "etcd election", election ?? .unknown)
       add(
-        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-        .time(time))
+        id, .failover, title, figure(Self.clientErrorsAfterMemberLoss(assessment)),
+        label: "etcd member (API errors)")
+      if table.reconnection != nil, assessment.failover.memberLossMayRestartLeaders {
+        addCaveat(
+          "Risk", "losing an etcd member may restart the controller manager and the scheduler")
+      }
     }
   }
 
@@ -194,25 +199,6 @@ struct DesignFigures {
     // The events belong to different failures, so only their upper limit holds for all.
     errors.earliestSeconds = 0
     return errors.spoken
-  }
-
-  private static func notesOnMemberLoss(_ assessment: Assessment, reconnection: String?) -> [String]
-  {
-    let cluster = assessment.cluster
-    var notes = ["the time for an etcd member is how long clients can see errors after its loss"]
-    if cluster.etcd.voters.compactMap(\.node).contains(where: cluster.isControlPlaneNode) {
-      notes.append(
-        "with stacked etcd, that includes the time to leave the API server on the same node")
-    }
-    if let reconnection {
-      let restarts =
-        assessment.failover.memberLossMayRestartLeaders
-        ? ", and the controller manager and the scheduler may restart in that time" : ""
-      notes.append(
-        "an API server that lists several members can take \(reconnection) to leave a dead one"
-          + restarts)
-    }
-    return notes
   }
 
   private func nodeTolerance(_ assessment: Assessment) -> DesignFigure? {
