@@ -39,41 +39,54 @@ struct EmbeddedEtcdSetting: Rule {
   /// Reports each risky server setting once, at the first server that has it. The config reader has
   /// already recorded these settings as marks.
   func violations(in view: ClusterView) -> [Violation] {
-    let settings = view.marks.compactMap { mark -> (setting: ServerSetting, span: Span)? in
-      if case .serverSetting(let setting) = mark.kind { (setting, mark.span) } else { nil }
-    }
-    func spans(_ setting: ServerSetting) -> [Span] {
-      settings.filter { $0.setting == setting }.map(\.span).uniqued
+    var settings: [ServerSetting] = []
+    var spansBySetting: [ServerSetting: [Span]] = [:]
+    for mark in view.marks {
+      guard case .serverSetting(let setting) = mark.kind else { continue }
+      settings.append(setting)
+      spansBySetting[setting, default: []].append(mark.span)
     }
 
-    return settings.uniqued(by: \.setting).compactMap { setting, span in
-      var violation: Violation
-      switch setting {
-      case .vpnWithoutNodeIP:
-        violation = Violation(
-          "vpn-auth does not apply to etcd, so the members peer outside the VPN", at: span)
-        violation.help = "set node-ip to an address on a private network that all servers share"
-      case .advertiseAddressWithoutNodeIP:
-        violation = Violation(
-          "advertise-address does not apply to etcd, so the members peer over the default route's "
-            + "address", at: span)
-        violation.help = "set node-ip to the address on which the other servers reach this one"
-      case .agentless:
-        violation = Violation(
-          "a server with disable-agent has no Node object, so its etcd member is not managed",
-          at: span)
-        violation.help = "remove disable-agent, and use node-taint to keep workloads off the server"
+    return settings.uniqued.compactMap { setting in
+      violation(for: setting, spansBySetting: spansBySetting)
+    }
+  }
+
+  /// Reports `setting` at its first occurrence, or returns `nil` if it is harmless.
+  ///
+  /// - Parameter spansBySetting: The occurrences of each setting on all servers, in source order.
+  private func violation(for setting: ServerSetting, spansBySetting: [ServerSetting: [Span]])
+    -> Violation?
+  {
+    guard let spans = spansBySetting[setting]?.uniqued, let span = spans.first else { return nil }
+
+    var violation: Violation
+    switch setting {
+    case .vpnWithoutNodeIP:
+      violation = Violation(
+        "vpn-auth does not apply to etcd, so the members peer outside the VPN", at: span)
+      violation.help = "set node-ip to an address on a private network that all servers share"
+    case .advertiseAddressWithoutNodeIP:
+      violation = Violation(
+        "advertise-address does not apply to etcd, so the members peer over the default route's "
+          + "address", at: span)
+      violation.help = "set node-ip to the address on which the other servers reach this one"
+    case .agentless:
+      violation = Violation(
+        "a server with disable-agent has no Node object, so its etcd member is not managed",
+        at: span)
+      violation.help = "remove disable-agent, and use node-taint to keep workloads off the server"
+    case .serviceLB(isOn: true):
       // This matters only if another server disables it, which the next case reports.
-      case .serviceLB(isOn: true):
-        return nil
-      case .serviceLB(isOn: false):
-        return serviceLBViolation(disabledAt: span, enabledAt: spans(.serviceLB(isOn: true)))
-      }
-
-      let repeats = spans(setting).dropFirst()
-      violation.related = repeats.prefix(4).map { .init("also set here", at: $0) }
-      return violation
+      return nil
+    case .serviceLB(isOn: false):
+      let enabledSpans = spansBySetting[.serviceLB(isOn: true)] ?? []
+      return serviceLBViolation(disabledAt: span, enabledAt: enabledSpans.uniqued)
     }
+
+    let laterSpans = spans.dropFirst()
+    violation.related = laterSpans.prefix(4).map { .init("also set here", at: $0) }
+    return violation
   }
 
   /// Reports a server that disables servicelb, if other servers have it enabled.

@@ -52,6 +52,7 @@ struct EtcdBootstrapStateWrong: Rule {
     }
   }
 
+  /// Reports an --initial-cluster-state that is neither `new` nor `existing`.
   private func invalidStateViolation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
     guard let (flag, set) = invocation.flag(Self.stateFlag), let text = flag.text,
       !Self.validStates.contains(text)
@@ -79,37 +80,44 @@ struct EtcdBootstrapStateWrong: Rule {
   private func conflictingBootstrapViolation(_ invocation: Invocation, _ view: ClusterView)
     -> Violation?
   {
-    let statedFlags = Self.bootstrapFlags.compactMap { name -> Flag? in
+    let statedFlags = nonemptyBootstrapFlags(of: invocation)
+    guard let lastFlag = statedFlags.last, let flagSet = invocation.flag(lastFlag.name)?.flagSet
+    else { return nil }
+
+    let joinsExistingCluster = invocation.flag(Self.stateFlag)?.flag.text == "existing"
+    let title = view.title(ofFlagSet: flagSet)
+    let flagNames = statedFlags.map { "--\($0.name)" }.joined(separator: " and ")
+
+    var violation: Violation
+    if statedFlags.count > 1 {
+      violation = Violation(
+        "\(flagNames) are mutually exclusive, so etcd will not start", of: title,
+        at: lastFlag.valueSpan)
+      violation.related = statedFlags.dropLast().map { flag in
+        .init("--\(flag.name) set here", at: flag.valueSpan)
+      }
+      violation.help = "keep only one of these flags"
+    } else if joinsExistingCluster, Self.discoveryFlags.contains(lastFlag.name) {
+      // A discovery service only bootstraps a new cluster.
+      violation = Violation(
+        "\(flagNames) cannot be used to join an existing cluster, so etcd will not start",
+        of: title, at: lastFlag.valueSpan)
+      violation.help = "remove \(flagNames) and list the members in --initial-cluster"
+    } else {
+      return nil
+    }
+
+    violation.failingInvocations = [invocation]
+    return violation
+  }
+
+  /// Returns the bootstrap flags that have a value. etcd treats an empty one as unset.
+  private func nonemptyBootstrapFlags(of invocation: Invocation) -> [Flag] {
+    Self.bootstrapFlags.compactMap { name in
       guard let flag = invocation.flag(name)?.flag, let text = flag.text, !text.isEmpty else {
         return nil
       }
       return flag
     }
-    guard let last = statedFlags.last, let set = invocation.flag(last.name)?.flagSet else {
-      return nil
-    }
-
-    let joinsExistingCluster = invocation.flag(Self.stateFlag)?.flag.text == "existing"
-    let title = view.title(ofFlagSet: set)
-    let names = statedFlags.map { "--\($0.name)" }.joined(separator: " and ")
-    var violation: Violation
-    if statedFlags.count > 1 {
-      violation = Violation(
-        "\(names) are mutually exclusive, so etcd will not start", of: title,
-        at: last.valueSpan)
-      violation.related = statedFlags.dropLast().map {
-        .init("--\($0.name) set here", at: $0.valueSpan)
-      }
-      violation.help = "keep only one of these flags"
-    } else if joinsExistingCluster, Self.discoveryFlags.contains(last.name) {
-      violation = Violation(
-        "\(names) cannot be used to join an existing cluster, so etcd will not start", of: title,
-        at: last.valueSpan)
-      violation.help = "remove \(names) and list the members in --initial-cluster"
-    } else {
-      return nil
-    }
-    violation.failingInvocations = [invocation]
-    return violation
   }
 }

@@ -33,6 +33,7 @@ struct EtcdDuplicateMemberName: Rule {
     view.cluster.etcdClusters.flatMap { violations(of: $0) }
   }
 
+  /// Reports each member that repeats an earlier member's name, or that has the default name.
   private func violations(of etcd: EtcdCluster) -> [Violation] {
     // An endpoint list does not give the members' real names.
     if case .namedByEndpoints = etcd.membership { return [] }
@@ -41,35 +42,37 @@ struct EtcdDuplicateMemberName: Rule {
     var membersByName: [String: Member] = [:]
     for member in etcd.members where member.isNameStated {
       if let earlier = membersByName[member.name] {
-        violations.append(duplicateNameViolation(etcd, member, earlier))
+        violations.append(duplicateNameViolation(of: member, sharedWith: earlier, in: etcd))
       } else if etcd.members.count > 1, member.name == "default" {
-        violations.append(defaultNameViolation(etcd, member))
+        violations.append(defaultNameViolation(of: member, in: etcd))
       }
       membersByName[member.name] = member
     }
     return violations
   }
 
-  private func duplicateNameViolation(_ etcd: EtcdCluster, _ member: Member, _ other: Member)
-    -> Violation
-  {
+  /// Reports `member` for having the same name as `earlier`, which precedes it in the member list.
+  private func duplicateNameViolation(
+    of member: Member, sharedWith earlier: Member, in etcd: EtcdCluster
+  ) -> Violation {
     var violation = Violation(
       "two members are named `\(member.name)`, so one of them can fail to restart",
       of: etcd.title, at: member.span)
-    violation.related = [.init("first used here", at: other.span)]
+    violation.related = [.init("first used here", at: earlier.span)]
     violation.help = "give each member a unique name"
 
-    // Members with IDs come from a running cluster.
-    if let first = other.id, let second = member.id {
+    // Members with IDs come from a running cluster, where a repeated name suggests that a machine
+    // was replaced without removing its member.
+    if let earlierID = earlier.id, let laterID = member.id {
       violation.help =
-        "if the machine was replaced, remove the old member (\(first) or \(second)) with "
+        "if the machine was replaced, remove the old member (\(earlierID) or \(laterID)) with "
         + "`etcdctl member remove`; it still counts toward quorum"
       violation.subject = etcd.subject
     }
     return violation
   }
 
-  private func defaultNameViolation(_ etcd: EtcdCluster, _ member: Member) -> Violation {
+  private func defaultNameViolation(of member: Member, in etcd: EtcdCluster) -> Violation {
     var violation = Violation(
       "a member has the default name `default`, which every unnamed member shares", of: etcd.title,
       at: member.span)

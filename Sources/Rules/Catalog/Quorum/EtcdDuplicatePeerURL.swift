@@ -51,12 +51,10 @@ struct EtcdDuplicatePeerURL: Rule {
     let copiedConfigs = copiedConfigViolations(in: view)
 
     // A copied config often has the wrong listen address too, which needs no second finding.
-    let reportedMembers = copiedConfigs.flatMap(\.failingInvocations)
-    func isReported(_ invocation: Invocation) -> Bool {
-      reportedMembers.contains { $0 === invocation }
-    }
-    let listenerConflicts = listenerViolations(in: view).filter {
-      !$0.failingInvocations.contains(where: isReported)
+    let copiedMembers = Set(copiedConfigs.flatMap(\.failingInvocations).map(ObjectIdentifier.init))
+    let listenerConflicts = listenerViolations(in: view).filter { conflict in
+      let failingMembers = conflict.failingInvocations.map(ObjectIdentifier.init)
+      return copiedMembers.isDisjoint(with: failingMembers)
     }
 
     return memberListViolations(in: view) + copiedConfigs + listenerConflicts
@@ -72,7 +70,8 @@ struct EtcdDuplicatePeerURL: Rule {
     /// address, and the member is named after the machine.
     let ownershipScore: Int
 
-    var key: String { HostName.endpointKey(url.value) }
+    /// The normalized address and port, which are equal for listeners that conflict.
+    var endpointKey: String { HostName.endpointKey(url.value) }
 
     /// Returns a member's listeners, except those on loopback or in flags that machines share.
     static func all(of invocation: Invocation, _ view: ClusterView) -> [Listener] {
@@ -80,29 +79,37 @@ struct EtcdDuplicatePeerURL: Rule {
 
       let listenFlags = ["listen-peer-urls", "listen-client-urls"]
       let urlFlags = ["advertise-client-urls", "initial-advertise-peer-urls"] + listenFlags
-      let hostsByFlag = urlFlags.map { Set(view.urls(of: $0, invocation).map(\.value.host)) }
+      let hostsByFlag = urlFlags.map { flagName in
+        Set(view.urls(of: flagName, invocation).map(\.value.host))
+      }
       let isNamedAfterMachine = invocation.flag("name")?.flag.text == machine
 
-      return listenFlags.flatMap { name -> [Listener] in
-        guard let set = invocation.flag(name)?.flagSet, !view.isShared(flagSet: set) else {
-          return []
-        }
-        return view.urls(of: name, invocation).filter { !$0.value.isLoopback }.map { url in
+      var listeners: [Listener] = []
+      for flagName in listenFlags {
+        guard let flagSet = invocation.flag(flagName)?.flagSet, !view.isShared(flagSet: flagSet)
+        else { continue }
+
+        for url in view.urls(of: flagName, invocation) where !url.value.isLoopback {
           // Each flag counts double, so that the member's name only breaks a tie.
-          let flagsUsingHost = hostsByFlag.count { $0.contains(url.value.host) }
-          return Listener(
-            invocation: invocation, machine: machine, url: url,
-            isForPeers: name == "listen-peer-urls",
-            ownershipScore: 2 * flagsUsingHost + (isNamedAfterMachine ? 1 : 0))
+          let flagsUsingHost = hostsByFlag.count { hosts in hosts.contains(url.value.host) }
+          let ownershipScore = 2 * flagsUsingHost + (isNamedAfterMachine ? 1 : 0)
+          listeners.append(
+            Listener(
+              invocation: invocation, machine: machine, url: url,
+              isForPeers: flagName == "listen-peer-urls", ownershipScore: ownershipScore))
         }
       }
+      return listeners
     }
 
-    /// Returns whether both listeners are on one machine. A machine that is named after the address,
-    /// such as `10.0.0.1-2`, is the owner listed again.
+    /// Returns whether this listener is on the same machine as `owner`, which has the same address.
     func isOnMachine(of owner: Listener) -> Bool {
+      if machine == owner.machine { return true }
+
+      // A machine that is named after the address, such as `10.0.0.1` or `10.0.0.1-2`, is the
+      // owner's machine under another name.
       let host = url.value.host
-      return machine == owner.machine || machine == host || machine.hasPrefix("\(host)-")
+      return machine == host || machine.hasPrefix("\(host)-")
     }
   }
 
@@ -113,22 +120,25 @@ struct EtcdDuplicatePeerURL: Rule {
     guard view.cluster.stated.outages == nil else { return [] }
 
     let listeners = view.cluster.invocations(of: .etcd).flatMap { Listener.all(of: $0, view) }
-    let listenersByEndpoint = Dictionary(grouping: listeners, by: \.key).sorted { $0.key < $1.key }
+    let listenersByEndpoint = Dictionary(grouping: listeners, by: \.endpointKey)
 
     var violations: [Violation] = []
     var reportedMembers: [Invocation] = []
-    for (_, group) in listenersByEndpoint {
-      // The likeliest owner keeps the address, and any other machine is at fault. Each member is
-      // reported at most once.
+    for (_, group) in listenersByEndpoint.sorted(by: { $0.key < $1.key }) {
+      // The likeliest owner keeps the address, and any other machine is at fault.
       let owner = group.max { $0.ownershipScore < $1.ownershipScore } ?? group[0]
       for listener in group {
         let conflict =
-          listener.isOnMachine(of: owner)
-          ? sharedPortViolation(of: listener, among: group)
-          : foreignAddressViolation(of: listener, owner: owner)
-        guard let conflict, !reportedMembers.contains(where: { $0 === listener.invocation }) else {
-          continue
-        }
+          if listener.isOnMachine(of: owner) {
+            sharedPortViolation(of: listener, among: group)
+          } else {
+            foreignAddressViolation(of: listener, owner: owner)
+          }
+        guard let conflict else { continue }
+
+        // etcd exits at the first address that it cannot bind, so one finding per member is enough.
+        let isAlreadyReported = reportedMembers.contains { $0 === listener.invocation }
+        if isAlreadyReported { continue }
 
         reportedMembers.append(listener.invocation)
         violations.append(conflict)
@@ -140,9 +150,11 @@ struct EtcdDuplicatePeerURL: Rule {
   /// Reports a listener on the IP address of `owner`, which is on another machine.
   private func foreignAddressViolation(of listener: Listener, owner: Listener) -> Violation? {
     // Every machine can listen on a wildcard address such as 0.0.0.0.
-    guard let address = IPAddress.parse(owner.url.value.host), !address.isUnspecified,
-      listener.url.span != owner.url.span
-    else { return nil }
+    guard let address = IPAddress.parse(owner.url.value.host), !address.isUnspecified else {
+      return nil
+    }
+    // A URL that is written once for both machines does not show which of them is wrong.
+    guard listener.url.span != owner.url.span else { return nil }
 
     var violation = Violation(
       "etcd on \(listener.machine) will not start: its listen address "
@@ -179,15 +191,23 @@ struct EtcdDuplicatePeerURL: Rule {
   /// Returns a member's identity if it has peers, and if its own flags advertise an IP address other
   /// than loopback.
   private func identity(of invocation: Invocation, _ view: ClusterView) -> Identity? {
-    guard let machine = invocation.machine, let name = invocation.flag("name")?.flag.text,
-      let (flag, set) = invocation.flag("initial-advertise-peer-urls"),
-      !view.isShared(flagSet: set), let url = view.urls(of: flag.name, invocation).first,
-      IPAddress.parse(url.value.host) != nil, !url.value.isLoopback
+    guard let machine = invocation.machine, let name = invocation.flag("name")?.flag.text else {
+      return nil
+    }
+
+    // Shared flags are the same on every machine by design, so they are not evidence of a copy.
+    guard let (flag, flagSet) = invocation.flag("initial-advertise-peer-urls"),
+      !view.isShared(flagSet: flagSet), let url = view.urls(of: flag.name, invocation).first
     else { return nil }
+
+    // A hostname or a loopback address can lead to a different member on each machine.
+    let isIPAddress = IPAddress.parse(url.value.host) != nil
+    guard isIPAddress, !url.value.isLoopback else { return nil }
 
     let initialCluster = invocation.flag(InitialCluster.flag)?.flag.text ?? ""
     let hasPeers = initialCluster.hasSubstring(",")
     guard hasPeers else { return nil }
+
     return Identity(invocation: invocation, machine: machine, name: name, url: url)
   }
 
@@ -210,29 +230,43 @@ struct EtcdDuplicatePeerURL: Rule {
   /// Finds machines that run etcd with a copy of another machine's name and peer URL.
   private func copiedConfigViolations(in view: ClusterView) -> [Violation] {
     let identities = view.cluster.invocations(of: .etcd).compactMap { identity(of: $0, view) }
-    let byNameAndURL = Dictionary(grouping: identities) { "\($0.name) \($0.url.value)" }
+    let identitiesByNameAndURL = Dictionary(grouping: identities) { "\($0.name) \($0.url.value)" }
 
-    return byNameAndURL.values.compactMap { group in
-      let owner = original(among: group, in: view.cluster)
-      let copies = group.filter { $0.machine != owner.machine && $0.url.span != owner.url.span }
-      guard let first = copies.first else { return nil }
-
-      let names = copies.map(\.machine).joined(separator: ", ")
-      var violation = Violation(
-        "\(names) \(copies.count == 1 ? "uses" : "use") the same member name and peer URL as "
-          + "\(owner.machine), so only one of them can join", of: "etcd", at: first.url.span)
-      violation.related = [.init("peer URL of \(owner.machine)", at: owner.url.span)]
-      violation.related += copies.dropFirst().map { .init("also used here", at: $0.url.span) }
-      violation.help = "set a unique --name and --initial-advertise-peer-urls on each machine"
-      violation.failingInvocations = copies.map(\.invocation)
-      return violation
-    }.sorted { $0.span < $1.span }
+    let violations = identitiesByNameAndURL.values.compactMap { equalIdentities in
+      copiedConfigViolation(among: equalIdentities, in: view.cluster)
+    }
+    // A dictionary has no stable order.
+    return violations.sorted { $0.span < $1.span }
   }
 
+  /// Reports the copies among `identities`, which all have the same member name and peer URL.
+  private func copiedConfigViolation(among identities: [Identity], in cluster: Cluster)
+    -> Violation?
+  {
+    let owner = original(among: identities, in: cluster)
+    // A copy is on another machine, and has its own occurrence of the URL in the input.
+    let copies = identities.filter { identity in
+      identity.machine != owner.machine && identity.url.span != owner.url.span
+    }
+    guard let firstCopy = copies.first else { return nil }
+
+    let machineNames = copies.map(\.machine).joined(separator: ", ")
+    let verb = copies.count == 1 ? "uses" : "use"
+    var violation = Violation(
+      "\(machineNames) \(verb) the same member name and peer URL as "
+        + "\(owner.machine), so only one of them can join", of: "etcd", at: firstCopy.url.span)
+    violation.related = [.init("peer URL of \(owner.machine)", at: owner.url.span)]
+    violation.related += copies.dropFirst().map { .init("also used here", at: $0.url.span) }
+    violation.help = "set a unique --name and --initial-advertise-peer-urls on each machine"
+    violation.failingInvocations = copies.map(\.invocation)
+    return violation
+  }
+
+  /// Finds peer URLs that occur twice in the member list of an etcd cluster.
   private func memberListViolations(in view: ClusterView) -> [Violation] {
     // Members that each bootstrap alone are not in one cluster, so their peer URLs do not collide.
-    let commands = view.cluster.invocations(of: .etcd)
-    if commands.count > 1, commands.allSatisfy(\.hasNoPeers) { return [] }
+    let invocations = view.cluster.invocations(of: .etcd)
+    if invocations.count > 1, invocations.allSatisfy(\.hasNoPeers) { return [] }
 
     return view.cluster.etcdClusters.flatMap { repeatedPeerURLViolations(in: $0) }
   }
@@ -240,12 +274,13 @@ struct EtcdDuplicatePeerURL: Rule {
   /// Reports each peer URL that an earlier member of the list already has.
   private func repeatedPeerURLViolations(in etcd: EtcdCluster) -> [Violation] {
     var violations: [Violation] = []
-    var owners: [String: (member: Member, span: Span)] = [:]
+    var ownersByURL: [String: (member: Member, span: Span)] = [:]
     for member in etcd.members {
       for url in member.peerURLs where EndpointURL.parse(url.value) != nil {
-        let key = HostName.urlKey(url.value)
-        guard let owner = owners[key], owner.member !== member else {
-          owners[key] = (member, url.span)
+        let normalizedURL = HostName.urlKey(url.value)
+        // The first member with a URL owns it, and may repeat it without a conflict.
+        guard let owner = ownersByURL[normalizedURL], owner.member !== member else {
+          ownersByURL[normalizedURL] = (member, url.span)
           continue
         }
 
@@ -254,7 +289,7 @@ struct EtcdDuplicatePeerURL: Rule {
           of: etcd.title, at: url.span)
         violation.related = [.init("peer URL of \(owner.member.name)", at: owner.span)]
         violation.help = "use \(member.name)'s own address in its peer URL"
-        violation.subject = key
+        violation.subject = normalizedURL
         violations.append(violation)
       }
     }

@@ -34,14 +34,19 @@ struct EtcdEvenMemberCount: Rule {
       guard etcd.hasEvenMemberCount else { return [] }
 
       let count = etcd.voters.count
+      let toleranceWithOneMore = count / 2
       var violation = Violation(
         "\(count) \(etcd.memberNoun)s\(etcd.countSourcePhrase) tolerate only "
           + "\(Words.counted(etcd.tolerance, "failure")), the same as \(count - 1) members",
         of: etcd.title, at: etcd.statedAt)
       violation.label =
-        "quorum is \(etcd.quorum) of \(count); \(count + 1) members would tolerate \(count / 2)"
+        "quorum is \(etcd.quorum) of \(count); "
+        + "\(count + 1) members would tolerate \(toleranceWithOneMore)"
       violation.setTopologyHelp(
-        "run \(count + 1) members to tolerate \(count / 2) failures, or scale down to \(count - 1)")
+        "run \(count + 1) members to tolerate \(toleranceWithOneMore) failures, "
+          + "or scale down to \(count - 1)")
+
+      // OpenShift supports 4 control-plane nodes by design, so the finding is only advice there.
       if !view.cluster.needsOddMemberCount(etcd) {
         violation.grade = Self.openShiftGrade
       }

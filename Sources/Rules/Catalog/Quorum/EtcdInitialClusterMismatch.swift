@@ -64,17 +64,18 @@ struct EtcdInitialClusterMismatch: Rule {
           ]), file: "etcd.yaml"),
     ])
 
+  /// Returns an --initial-cluster flag for the examples, in which member 1 is `e1` at 10.0.0.1.
   private static func list(_ members: Int...) -> String {
     "--initial-cluster=" + members.map { "e\($0)=http://10.0.0.\($0):2380" }.joined(separator: ",")
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    let configured = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
-      .compactMap { ConfiguredMember($0, view) }
+    let machineInvocations = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
+    let configuredMembers = machineInvocations.compactMap { ConfiguredMember($0, view) }
 
     var violations: [Violation] = []
     var validMembers: [ConfiguredMember] = []
-    for member in configured {
+    for member in configuredMembers {
       if let violation = firstViolation(of: member, view) {
         violations.append(violation)
       } else {
@@ -86,13 +87,15 @@ struct EtcdInitialClusterMismatch: Rule {
     let listViolation =
       InitialClusterComparison().violation(among: validMembers)
       ?? loneFirstMemberViolation(among: validMembers)
-    return violations + [listViolation].compactMap(\.self)
+    if let listViolation { violations.append(listViolation) }
+    return violations
   }
 
   /// Returns the first fault in one member's flags, without comparing its list with the others.
   private func firstViolation(of member: ConfiguredMember, _ view: ClusterView) -> Violation? {
     let firstFault =
-      missingOwnEntryViolation(member, view) ?? copiedNameViolation(member, view)
+      missingOwnEntryViolation(member, view)
+      ?? copiedNameViolation(member, view)
       ?? peerURLMismatchViolation(member, view)
       ?? omittedMembersViolation(member, view)
     guard var violation = firstFault else { return nil }
@@ -105,32 +108,41 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  /// Completes the start of a message for a fault that stops a member without data. `ifJoining` is the
-  /// consequence for a member with the state `existing`, if that one starts anyway.
+  /// Returns a violation for a fault that etcd detects when a member starts without data.
+  ///
+  /// - Parameters:
+  ///   - messageStart: The message without its consequence, such as "the name is wrong, so etcd".
+  ///   - joiningConsequence: The consequence for a member that joins an existing cluster, or `nil`
+  ///     if the fault also prevents such a member from starting.
   private func startupViolation(
-    _ fault: String, of member: ConfiguredMember, at span: Span, ifJoining: String? = nil
+    _ messageStart: String, of configured: ConfiguredMember, at span: Span,
+    ifJoining joiningConsequence: String? = nil
   ) -> Violation {
-    let milderEffect =
-      if let ifJoining, !member.bootstrapsNewCluster {
-        ifJoining
-      } else if member.hasStarted {
-        "will not start if it loses its data"
-      } else {
-        String?.none
-      }
-
-    var violation = Violation(
-      "\(fault) \(milderEffect ?? "will not start")", of: member.title, at: span)
-    // The cluster loses nothing if a machine that is not yet a member fails to join it.
-    let isOutsider = member.member == nil && !member.bootstrapsNewCluster
-    if milderEffect != nil {
-      violation.grade = Self.joiningMemberGrade
-    } else if !isOutsider {
-      violation.failingInvocations = [member.invocation]
+    func violation(consequence: String) -> Violation {
+      Violation("\(messageStart) \(consequence)", of: configured.title, at: span)
     }
-    return violation
+
+    if let joiningConsequence, !configured.bootstrapsNewCluster {
+      var warning = violation(consequence: joiningConsequence)
+      warning.grade = Self.joiningMemberGrade
+      return warning
+    }
+
+    // A member that has started has data, so it ignores --initial-cluster.
+    if configured.hasStarted {
+      var warning = violation(consequence: "will not start if it loses its data")
+      warning.grade = Self.joiningMemberGrade
+      return warning
+    }
+
+    var error = violation(consequence: "will not start")
+    // The cluster loses nothing if a machine that is not yet a member fails to join it.
+    let isNotYetMember = configured.member == nil && !configured.bootstrapsNewCluster
+    if !isNotYetMember { error.failingInvocations = [configured.invocation] }
+    return error
   }
 
+  /// Reports a member whose --name is not in its own --initial-cluster.
   private func missingOwnEntryViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
@@ -156,9 +168,10 @@ struct EtcdInitialClusterMismatch: Rule {
     func hostCount(of entry: InitialCluster.Entry) -> Int {
       Set(entry.urls.compactMap { EndpointURL.parse($0.value)?.host }).count
     }
-    guard let copied = configured.list.entries.first(where: { hostCount(of: $0) > 1 }),
-      configured.list.entries.contains(where: { hostCount(of: $0) == 1 })
-    else { return nil }
+    let entries = configured.list.entries
+    guard let copied = entries.first(where: { hostCount(of: $0) > 1 }) else { return nil }
+    let hasSingleHostEntry = entries.contains { hostCount(of: $0) == 1 }
+    guard hasSingleHostEntry else { return nil }
 
     var violation = Violation(
       "--initial-cluster uses the name \(copied.name.value) twice, so etcd merges the two members",
@@ -175,12 +188,12 @@ struct EtcdInitialClusterMismatch: Rule {
   private func peerURLMismatchViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
-    guard let entry = configured.ownEntry, entry.urls.allSatisfy(isComparable),
-      let (flag, set) = configured.invocation.flag("initial-advertise-peer-urls")
+    guard let entry = configured.ownEntry, entry.urls.allSatisfy(isValidURLWithIPAddress),
+      let (flag, flagSet) = configured.invocation.flag("initial-advertise-peer-urls")
     else { return nil }
 
     let advertised = view.items(of: flag)
-    guard !advertised.isEmpty, advertised.allSatisfy(isComparable) else { return nil }
+    guard !advertised.isEmpty, advertised.allSatisfy(isValidURLWithIPAddress) else { return nil }
 
     let advertisedKeys = advertised.urlKeys
     guard advertisedKeys != entry.urls.urlKeys else { return nil }
@@ -193,40 +206,49 @@ struct EtcdInitialClusterMismatch: Rule {
     violation.additionalSubjects = entry.urls.map { HostName.urlKey($0.value) }
 
     // If another entry has the advertised URLs, either the name or the URLs were copied.
-    guard let urlOwner = configured.list.members.first(where: { $0.value == advertisedKeys })?.key,
-      let nameFlag = configured.invocation.flag("name")
+    let matchingEntry = configured.list.members.first { _, urlKeys in urlKeys == advertisedKeys }
+    guard let urlOwner = matchingEntry?.key, let nameFlag = configured.invocation.flag("name")
     else { return violation }
 
-    let isOwnerNameInUse = view.cluster.invocations(of: .etcd).contains { other in
-      other !== configured.invocation && other.flag("name")?.flag.text == urlOwner
-    }
-    // If no other member runs under that entry's name, the name is wrong. Otherwise the URLs are.
-    guard isOwnerNameInUse else {
+    // If no other member runs under that entry's name, this member was meant to.
+    if !isName(urlOwner, usedByMemberOtherThan: configured, in: view.cluster) {
       var wrongName = wrongNameViolation(
-        configured, nameFlag, from: entry.name.value, to: urlOwner, view)
+        configured, nameFlag: nameFlag, currentName: entry.name.value, correctName: urlOwner, view)
       wrongName.related = [.init("peer URL of \(urlOwner)", at: flag.valueSpan)]
       return wrongName
     }
 
+    // Otherwise the name is correct, and the advertised URLs must change.
     let urls = entry.urls.map(\.value).joined(separator: ",")
     violation.help = "set --\(flag.name) to \(urls); the current URL belongs to \(urlOwner)"
-    if !view.isShared(flagSet: set) {
+    if !view.isShared(flagSet: flagSet) {
       violation.setFix(
         "set --\(flag.name) to \(urls)", safety: .safe,
-        [.setFlag(flagSet: set, name: flag.name, value: urls)])
+        [.setFlag(flagSet: flagSet, name: flag.name, value: urls)])
     }
     return violation
   }
 
+  /// Returns whether an etcd process other than `configured` has `name` as its --name.
+  private func isName(
+    _ name: String, usedByMemberOtherThan configured: ConfiguredMember, in cluster: Cluster
+  ) -> Bool {
+    cluster.invocations(of: .etcd).contains { other in
+      other !== configured.invocation && other.flag("name")?.flag.text == name
+    }
+  }
+
   /// Reports a member that advertises the URLs of the entry `correctName`, which no member uses.
   private func wrongNameViolation(
-    _ configured: ConfiguredMember, _ nameFlag: (flag: Flag, flagSet: Int),
-    from currentName: String, to correctName: String, _ view: ClusterView
+    _ configured: ConfiguredMember, nameFlag: (flag: Flag, flagSet: Int),
+    currentName: String, correctName: String, _ view: ClusterView
   ) -> Violation {
     var violation = startupViolation(
       "the member is named \(currentName) but has the peer URL of \(correctName), so it",
       of: configured, at: nameFlag.flag.valueSpan, ifJoining: "cannot join")
     violation.help = "set --name to \(correctName)"
+
+    // Editing a shared flag would rename the other members too.
     if configured.bootstrapsNewCluster, !view.isShared(flagSet: nameFlag.flagSet) {
       violation.setFix(
         "set --name to \(correctName)", safety: .safe,
@@ -239,65 +261,77 @@ struct EtcdInitialClusterMismatch: Rule {
   private func omittedMembersViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
-    let members = view.cluster.etcd.members
-    // Only the member list of a running cluster has IDs, and shows which members have started.
-    guard !configured.bootstrapsNewCluster, let ownEntry = configured.ownEntry,
-      members.allSatisfy({ $0.id != nil })
-    else { return nil }
+    guard !configured.bootstrapsNewCluster, let ownEntry = configured.ownEntry else { return nil }
 
-    func hasPeerURL(_ member: Member, in keys: Set<String>) -> Bool {
-      member.peerURLs.contains { keys.contains(HostName.urlKey($0.value)) }
+    // Only the member list of a running cluster has IDs, and shows which members have started.
+    let members = view.cluster.etcd.members
+    guard members.allSatisfy({ $0.id != nil }) else { return nil }
+
+    // A member has no name until it starts, so members are matched by peer URL.
+    func hasPeerURL(_ member: Member, in urlKeys: Set<String>) -> Bool {
+      member.peerURLs.contains { urlKeys.contains(HostName.urlKey($0.value)) }
     }
-    let ownKeys = ownEntry.urls.urlKeys
-    let isWaitingToJoin = members.contains { !$0.isStarted && hasPeerURL($0, in: ownKeys) }
-    let listedKeys = Set(configured.list.members.values.joined())
-    let missing = members.filter { !hasPeerURL($0, in: listedKeys) }
-    guard isWaitingToJoin, let first = missing.first else { return nil }
+
+    let ownURLKeys = ownEntry.urls.urlKeys
+    let isWaitingToJoin = members.contains { !$0.isStarted && hasPeerURL($0, in: ownURLKeys) }
+    guard isWaitingToJoin else { return nil }
+
+    // etcd compares a joining member's list with the cluster's, and exits if they differ.
+    let listedURLKeys = Set(configured.list.members.values.joined())
+    let missing = members.filter { !hasPeerURL($0, in: listedURLKeys) }
+    guard let firstMissing = missing.first else { return nil }
 
     let names = missing.map(\.name).joined(separator: ", ")
     var violation = Violation(
       "--initial-cluster omits existing \(Words.noun("member", for: missing.count)) \(names), so "
         + "the new member cannot join",
       of: configured.title, at: configured.list.span)
-    violation.related = [.init("existing member", at: first.span)]
+    violation.related = [.init("existing member", at: firstMissing.span)]
     violation.help = "add every member from `etcdctl member list` to --initial-cluster"
     return violation
   }
 
   /// Reports the members that bootstrap a new cluster with a peer that has formed one on its own.
   private func loneFirstMemberViolation(among members: [ConfiguredMember]) -> Violation? {
-    let new = members.filter(\.bootstrapsNewCluster)
-    for first in new where first.list.entries.count == 1 {
-      guard let entry = first.ownEntry else { continue }
-
-      let others = new.filter { member in
-        !member.hasStarted && member.list.entries.count > 1
-          && member.list.members[entry.name.value] == entry.urls.urlKeys
+    let bootstrapping = members.filter(\.bootstrapsNewCluster)
+    for loneMember in bootstrapping {
+      guard loneMember.list.entries.count == 1, let loneEntry = loneMember.ownEntry else {
+        continue
       }
-      guard let other = others.first else { continue }
+      let loneName = loneEntry.name.value
 
-      let names = Words.few(others.map { $0.name.value ?? $0.title })
-      let (verb, pronoun) = others.count == 1 ? ("starts", "it") : ("start", "them")
+      // The cluster ID derives from the list, so the lone member rejects a peer with a longer one.
+      // A peer that has started has data, and ignores its list.
+      let rejectedPeers = bootstrapping.filter { peer in
+        guard !peer.hasStarted, peer.list.entries.count > 1 else { return false }
+        let listsLoneMember = peer.list.members[loneName] == loneEntry.urls.urlKeys
+        return listsLoneMember
+      }
+      guard let firstPeer = rejectedPeers.first else { continue }
+
+      let peerNames = Words.few(rejectedPeers.map { $0.name.value ?? $0.title })
+      let verb = rejectedPeers.count == 1 ? "starts" : "start"
+      let pronoun = rejectedPeers.count == 1 ? "it" : "them"
       var violation = Violation(
-        "\(names) \(verb) a new etcd cluster, but \(entry.name.value) lists only itself, so it rejects "
-          + "\(pronoun) with a cluster ID mismatch", at: other.state.span ?? other.list.span)
+        "\(peerNames) \(verb) a new etcd cluster, but \(loneName) lists only itself, so it rejects "
+          + "\(pronoun) with a cluster ID mismatch",
+        at: firstPeer.state.span ?? firstPeer.list.span)
       violation.grade = Self.joiningMemberGrade
-      violation.related = [.init("the list of \(entry.name.value)", at: first.list.span)]
+      violation.related = [.init("the list of \(loneName)", at: loneMember.list.span)]
       violation.notes = ["a member that already has data is not affected"]
       violation.help =
-        "set the same --initial-cluster on all members, or add \(names) with `etcdctl member add` and "
-        + "start \(pronoun) with --initial-cluster-state=existing"
+        "set the same --initial-cluster on all members, or add \(peerNames) with "
+        + "`etcdctl member add` and start \(pronoun) with --initial-cluster-state=existing"
       return violation
     }
     return nil
   }
 
-  /// Returns whether a peer URL is valid and has an IP address as its host.
-  private func isComparable(_ url: Located<String>) -> Bool {
+  /// Returns whether etcd accepts the URL, and its host is an IP address rather than a hostname.
+  private func isValidURLWithIPAddress(_ url: Located<String>) -> Bool {
     guard FlagKind.isEtcdURL(url.value), let parsed = EndpointURL.parse(url.value) else {
       return false
     }
     return IPAddress.parse(parsed.host) != nil
   }
-
 }

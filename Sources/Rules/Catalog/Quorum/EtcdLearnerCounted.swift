@@ -53,68 +53,92 @@ struct EtcdLearnerCounted: Rule {
       return nil
     }
 
-    let voters = etcd.voters.count
-    // A member that never started raises the quorum but cannot vote.
-    let promotedTolerance =
-      etcd.members.count(where: \.canVote) - EtcdCluster.quorum(of: etcd.members.count)
-    guard promotedTolerance > etcd.tolerance || voters == 1 else { return nil }
+    // Once the learners are promoted, every member counts toward quorum, including any that never
+    // started and so cannot vote.
+    let promotedQuorum = EtcdCluster.quorum(of: etcd.members.count)
+    let promotedTolerance = etcd.members.count(where: \.canVote) - promotedQuorum
+    let voterCount = etcd.voters.count
+    guard promotedTolerance > etcd.tolerance || voterCount == 1 else { return nil }
 
     let message =
-      voters == 1
-      ? "\(learner.name) is still a learner, so no other member can join"
-      : "only \(voters) of \(etcd.members.count) members vote, so the cluster tolerates "
-        + "\(Words.counted(etcd.tolerance, "failure")) instead of \(promotedTolerance)"
+      if voterCount == 1 {
+        "\(learner.name) is still a learner, so no other member can join"
+      } else {
+        "only \(voterCount) of \(etcd.members.count) members vote, so the cluster tolerates "
+          + "\(Words.counted(etcd.tolerance, "failure")) instead of \(promotedTolerance)"
+      }
     var violation = Violation(message, of: etcd.title, at: learner.span)
     violation.label = "learners do not vote"
-    violation.grade = etcd.tolerance == 0 && voters > 1 ? Self.noToleranceGrade : nil
-    violation.help =
-      promotionHelp(for: learner, in: cluster)
-      ?? "run `etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))` "
-      + "once the learner has caught up"
     violation.subject = etcd.subject
+    if etcd.tolerance == 0, voterCount > 1 { violation.grade = Self.noToleranceGrade }
+
+    let promoteCommand = "etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))"
+    violation.help =
+      automaticPromotionHelp(for: learner, in: cluster)
+      ?? "run `\(promoteCommand)` once the learner has caught up"
     return violation
   }
 
   /// Returns the help for an installer that promotes learners itself, or `nil` for any other (Talos
   /// system/services/etcd.go, promoteMember; k3s pkg/etcd/etcd.go, manageLearners).
-  private func promotionHelp(for learner: Member, in cluster: Cluster) -> String? {
-    // Use the installer that the input names, or else infer it from the config format. k3s and RKE2
-    // share a format, so the help then covers both.
-    let toolsByFormat: [FormatName: [ManagingTool]] = [
-      .talos: [.talos], .k3s: [.k3s, .rke2], .openShift: [.openShift],
-    ]
-    let distributions =
-      cluster.stated.presence.learnerPromoter.map { [$0] }
-      ?? cluster.formats.compactMap { toolsByFormat[$0] }.first
+  private func automaticPromotionHelp(for learner: Member, in cluster: Cluster) -> String? {
+    let installers = possibleLearnerPromoters(in: cluster)
 
-    let logCommands: [[ManagingTool]: String] = [
-      [.talos]: "talosctl logs etcd", [.k3s]: "journalctl -u k3s",
-      [.rke2]: "journalctl -u rke2-server", [.k3s, .rke2]: "journalctl -u k3s -u rke2-server",
-      [.openShift]: "oc logs -n openshift-etcd-operator deploy/etcd-operator",
-    ]
-    guard let distributions, let command = logCommands[distributions] else { return nil }
+    let logCommand: String
+    switch installers {
+    case [.talos]: logCommand = "talosctl logs etcd"
+    case [.k3s]: logCommand = "journalctl -u k3s"
+    case [.rke2]: logCommand = "journalctl -u rke2-server"
+    case [.k3s, .rke2]: logCommand = "journalctl -u k3s -u rke2-server"
+    case [.openShift]: logCommand = "oc logs -n openshift-etcd-operator deploy/etcd-operator"
+    default: return nil
+    }
 
-    let installer = distributions.map(\.rawValue).joined(separator: "/")
-    return "check that \(learner.name) is running and can reach the other members (`\(command)`); "
-      + "\(installer) promotes a learner automatically once it has caught up"
+    let installerNames = installers.map(\.rawValue).joined(separator: "/")
+    return "check that \(learner.name) is running and can reach the other members "
+      + "(`\(logCommand)`); "
+      + "\(installerNames) promotes a learner automatically once it has caught up"
   }
 
-  /// Reports more learners than the highest --max-learners of any member allows. The default limit
-  /// applies if the input has no etcd flags. A single learner is never reported.
+  /// Returns the installer that promotes this cluster's learners, if there is one. The result has
+  /// both k3s and RKE2 if only their common config format is known.
+  private func possibleLearnerPromoters(in cluster: Cluster) -> [ManagingTool] {
+    if let statedPromoter = cluster.stated.presence.learnerPromoter { return [statedPromoter] }
+
+    for format in cluster.formats {
+      switch format {
+      case .talos: return [.talos]
+      case .k3s: return [.k3s, .rke2]
+      case .openShift: return [.openShift]
+      default: continue
+      }
+    }
+    return []
+  }
+
+  /// Reports more learners than --max-learners allows. A single learner is never reported.
   private func tooManyLearnersViolation(_ etcd: EtcdCluster, _ view: ClusterView) -> Violation? {
     let learners = etcd.members.filter(\.isLearner)
-    let memberLimits = view.cluster.invocations(of: .etcd).map {
-      $0.value("max-learners", default: Self.defaultMaxLearners) { GoInt.parse($0) }
-    }
-    let limit =
-      memberLimits.isEmpty ? Self.defaultMaxLearners : memberLimits.compactMap(\.value).max()
-    guard let limit, learners.count > limit, learners.count > 1 else { return nil }
+    guard learners.count > 1, let lastLearner = learners.last else { return nil }
+    guard let limit = learnerLimit(in: view.cluster), learners.count > limit else { return nil }
 
     var violation = Violation(
       "\(learners.count) learners exceed the limit of \(limit)", of: etcd.title,
-      at: learners[learners.count - 1].span)
+      at: lastLearner.span)
     violation.help = "promote each learner before adding the next"
     violation.subject = "\(etcd.subject) learners"
     return violation
+  }
+
+  /// Returns the highest --max-learners of any member, or `nil` if no member's value is known. The
+  /// default applies if the input has no etcd flags.
+  private func learnerLimit(in cluster: Cluster) -> Int? {
+    let invocations = cluster.invocations(of: .etcd)
+    if invocations.isEmpty { return Self.defaultMaxLearners }
+
+    let knownLimits = invocations.compactMap { invocation in
+      invocation.value("max-learners", default: Self.defaultMaxLearners) { GoInt.parse($0) }.value
+    }
+    return knownLimits.max()
   }
 }

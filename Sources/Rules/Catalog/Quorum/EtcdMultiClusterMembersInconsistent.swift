@@ -43,41 +43,53 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
   /// events.
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let main = cluster.etcd
-    guard main.isComplete else { return [] }
+    guard cluster.etcd.isComplete else { return [] }
 
     let isKops = cluster.formats.contains(.kops)
-    // etcd-single-member reports a cluster with one voter, but kOps rejects any difference.
-    let others = cluster.overrides.filter { $0.isComplete && ($0.voters.count > 1 || isKops) }
-    return others.compactMap { other in
-      guard let difference = difference(main, other, cluster) else { return nil }
+    var violations: [Violation] = []
+    for other in cluster.overrides where other.isComplete {
+      // etcd-single-member reports a cluster with one voter, but kOps rejects any difference.
+      guard other.voters.count > 1 || isKops else { continue }
+      guard var violation = inconsistencyViolation(of: other, in: view) else { continue }
 
-      let effect =
-        cluster.needsOverrides
-        ? "the API servers are only as fault tolerant as the weaker etcd cluster"
-        : "\(view.writes(of: other)) survive different failures than other writes"
-      var violation = Violation("\(other.title) \(difference)", at: other.statedAt)
-      violation.notes = [effect]
-      violation.related = [
-        .init(
-          "main cluster has \(Words.counted(main.voters.count, main.memberNoun))", at: main.statedAt
-        )
-      ]
-      violation.help =
-        "run both etcd clusters on the same machines, with the same number of members"
       if isKops { violation.grade = Self.refused }
-      violation.subject = other.subject
-      return violation
+      violations.append(violation)
     }
+    return violations
+  }
+
+  /// Reports an additional etcd cluster if its size or machines differ from the main cluster's.
+  private func inconsistencyViolation(of other: EtcdCluster, in view: ClusterView) -> Violation? {
+    let main = view.cluster.etcd
+    guard let difference = describeDifference(of: other, from: main, in: view.cluster) else {
+      return nil
+    }
+
+    // Since Kubernetes 1.34, an API server is ready only while all its etcd clusters are up.
+    let effect =
+      view.cluster.needsOverrides
+      ? "the API servers are only as fault tolerant as the weaker etcd cluster"
+      : "\(view.writes(of: other)) survive different failures than other writes"
+    let mainSize = Words.counted(main.voters.count, main.memberNoun)
+
+    var violation = Violation("\(other.title) \(difference)", at: other.statedAt)
+    violation.notes = [effect]
+    violation.related = [.init("main cluster has \(mainSize)", at: main.statedAt)]
+    violation.help = "run both etcd clusters on the same machines, with the same number of members"
+    violation.subject = other.subject
+    return violation
   }
 
   /// Describes how `other` differs from the main cluster in size or machines, if it does.
-  private func difference(_ main: EtcdCluster, _ other: EtcdCluster, _ cluster: Cluster) -> String?
-  {
+  private func describeDifference(
+    of other: EtcdCluster, from main: EtcdCluster, in cluster: Cluster
+  ) -> String? {
     guard main.voters.count == other.voters.count else {
       return "has \(Words.counted(other.voters.count, other.memberNoun)), but the main cluster has "
         + "\(main.voters.count)"
     }
+
+    // Only stacked clusters are expected to share their machines.
     guard main.topology?.value == .stacked, other.topology?.value == .stacked else { return nil }
 
     let mainNodes = main.voters.compactMap(\.node)

@@ -17,6 +17,7 @@ struct EtcdPeerURLClientPort: Rule {
       .good(member("http://10.0.0.1:2380"), file: "etcd.service"),
     ])
 
+  /// Returns an example unit file for a member whose peer URL is `advertised`.
   private static func member(_ advertised: String) -> String {
     ExampleText.unit(
       "/usr/bin/etcd", "--name=e1", "--listen-client-urls=http://10.0.0.1:2379",
@@ -26,7 +27,7 @@ struct EtcdPeerURLClientPort: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
-      var violation = violation(invocation, view)
+      var violation = firstViolation(of: invocation, view)
       violation?.subject = ElectingComponent.subject(of: invocation)
       return violation
     }
@@ -34,44 +35,79 @@ struct EtcdPeerURLClientPort: Rule {
 
   /// Returns the first fault in a member's peer URLs: it advertises a client port, it advertises a
   /// local address, or its --initial-cluster has a client port.
-  private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
-    let clientPorts = view.urls(of: "listen-client-urls", invocation).map(\.value.port)
-    let peerPorts = view.urls(of: "listen-peer-urls", invocation).map(\.value.port)
-    /// Returns whether the URL has a port that the member uses for clients but not for peers.
-    func isForClients(_ url: Located<EndpointURL>) -> Bool {
-      clientPorts.contains(url.value.port) && !peerPorts.contains(url.value.port)
-    }
-    let advertised = view.urls(of: "initial-advertise-peer-urls", invocation)
-    let listed = initialClusterURLs(invocation, view)
+  private func firstViolation(of invocation: Invocation, _ view: ClusterView) -> Violation? {
+    let ports = ListenPorts(
+      client: view.urls(of: "listen-client-urls", invocation).map(\.value.port),
+      peer: view.urls(of: "listen-peer-urls", invocation).map(\.value.port))
+    let advertisedURLs = view.urls(of: "initial-advertise-peer-urls", invocation)
+    let listedURLs = initialClusterURLs(invocation, view)
 
-    if let peerPort = peerPorts.first, let wrong = advertised.first(where: isForClients) {
-      var violation = Violation(
-        "the peer URL uses client port \(wrong.value.port), so other members cannot reach this one",
-        of: "etcd", at: wrong.span)
-      violation.label = "client port"
-      violation.help = "use peer port \(peerPort) in --initial-advertise-peer-urls"
-      return violation
-    }
+    return advertisedClientPortViolation(advertisedURLs, ports: ports)
+      ?? advertisedLocalAddressViolation(advertisedURLs, listedURLs: listedURLs)
+      ?? listedClientPortViolation(listedURLs, ports: ports)
+  }
 
-    // A peer that connects to a loopback or wildcard address reaches itself.
-    if let wrong = advertised.first(where: isLoopbackOrWildcard),
-      listed.contains(where: { !isLoopbackOrWildcard($0) })
-    {
-      var violation = Violation(
-        "the peer URL uses the local address \(wrong.value.host), so other members cannot reach "
-          + "this one",
-        of: "etcd", at: wrong.span)
-      violation.help = "use the machine's routable address in --initial-advertise-peer-urls"
-      return violation
-    }
+  /// The ports in a member's --listen-client-urls and --listen-peer-urls.
+  private struct ListenPorts {
+    let client: [Int]
+    let peer: [Int]
 
-    let wrongEntries = listed.filter { isForClients($0) && !$0.value.isLoopback }
-    guard let first = wrongEntries.first, let peerPort = peerPorts.first else { return nil }
+    func isOnlyForClients(_ port: Int) -> Bool {
+      client.contains(port) && !peer.contains(port)
+    }
+  }
+
+  /// Reports the first URL in --initial-advertise-peer-urls that has a client port.
+  private func advertisedClientPortViolation(
+    _ advertisedURLs: [Located<EndpointURL>], ports: ListenPorts
+  ) -> Violation? {
+    let wrongURL = advertisedURLs.first { ports.isOnlyForClients($0.value.port) }
+    guard let wrongURL, let peerPort = ports.peer.first else { return nil }
 
     var violation = Violation(
-      "--initial-cluster uses client port \(first.value.port), where members cannot reach each other",
-      of: "etcd", at: first.span)
-    violation.related = wrongEntries.dropFirst().map { .init("also here", at: $0.span) }
+      "the peer URL uses client port \(wrongURL.value.port), so other members cannot reach "
+        + "this one",
+      of: "etcd", at: wrongURL.span)
+    violation.label = "client port"
+    violation.help = "use peer port \(peerPort) in --initial-advertise-peer-urls"
+    return violation
+  }
+
+  /// Reports the first URL in --initial-advertise-peer-urls that has a loopback or wildcard address.
+  /// A peer that connects to such an address reaches itself.
+  ///
+  /// - Parameter listedURLs: The peer URLs in the member's --initial-cluster.
+  private func advertisedLocalAddressViolation(
+    _ advertisedURLs: [Located<EndpointURL>], listedURLs: [Located<EndpointURL>]
+  ) -> Violation? {
+    guard let wrongURL = advertisedURLs.first(where: isLoopbackOrWildcard) else { return nil }
+
+    // A local address works if all members run on one machine, as in a test setup.
+    let listsRoutableURL = listedURLs.contains { !isLoopbackOrWildcard($0) }
+    guard listsRoutableURL else { return nil }
+
+    var violation = Violation(
+      "the peer URL uses the local address \(wrongURL.value.host), so other members cannot reach "
+        + "this one",
+      of: "etcd", at: wrongURL.span)
+    violation.help = "use the machine's routable address in --initial-advertise-peer-urls"
+    return violation
+  }
+
+  /// Reports the URLs in --initial-cluster that have a client port, except those on loopback.
+  private func listedClientPortViolation(_ listedURLs: [Located<EndpointURL>], ports: ListenPorts)
+    -> Violation?
+  {
+    let wrongURLs = listedURLs.filter { url in
+      ports.isOnlyForClients(url.value.port) && !url.value.isLoopback
+    }
+    guard let firstURL = wrongURLs.first, let peerPort = ports.peer.first else { return nil }
+
+    var violation = Violation(
+      "--initial-cluster uses client port \(firstURL.value.port), where members cannot reach "
+        + "each other",
+      of: "etcd", at: firstURL.span)
+    violation.related = wrongURLs.dropFirst().map { .init("also here", at: $0.span) }
     violation.help = "use peer port \(peerPort) in --initial-cluster"
     return violation
   }

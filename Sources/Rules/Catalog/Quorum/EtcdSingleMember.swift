@@ -34,7 +34,8 @@ struct EtcdSingleMember: Rule {
         ExampleCluster.spec("controlPlane: {count: 3}", "etcd: {topology: external, count: 3}")),
     ])
 
-  /// Single-member etcd clusters on the same machine fail together, so they share one finding.
+  /// Reports each etcd cluster with one voting member. Clusters on the same machine as the first
+  /// one fail together with it, so they share its finding.
   func violations(in view: ClusterView) -> [Violation] {
     let singleMemberClusters = view.cluster.etcdClusters.filter {
       $0.isComplete && $0.voters.count == 1
@@ -55,16 +56,23 @@ struct EtcdSingleMember: Rule {
     return [firstViolation] + otherViolations
   }
 
+  /// Reports a cluster with one voting member. The grade depends on whether the rest of the input
+  /// suggests that the control plane is meant to be highly available.
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
     // The count is 0 if the input may not show every API server.
     let serverCount = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
-    let sharing = serverCount > 1 ? " for the \(serverCount) API servers" : ""
-    let scope = view.outageScope(of: etcd) ?? sharing
+
+    // The message ends with the affected resources if only some are, or else the API servers.
+    let serversSuffix = serverCount > 1 ? " for the \(serverCount) API servers" : ""
+    let scopeSuffix = view.outageScope(of: etcd) ?? serversSuffix
+
+    // With learners, the member list has several entries, so point at the one that votes.
     let hasLearners = etcd.members.count > 1
+    let span = hasLearners ? etcd.voters[0].span : etcd.statedAt
 
     var violation = Violation(
-      "the only \(etcd.memberNoun) is a single point of failure\(scope)",
-      of: etcd.title, at: hasLearners ? etcd.voters[0].span : etcd.statedAt)
+      "the only \(etcd.memberNoun) is a single point of failure\(scopeSuffix)",
+      of: etcd.title, at: span)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if serverCount == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     violation.help = view.cluster.helpToGrow(etcd: "run 3 etcd members to tolerate 1 failure")

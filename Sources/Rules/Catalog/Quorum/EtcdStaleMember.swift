@@ -45,31 +45,40 @@ struct EtcdStaleMember: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
+    guard case .stated = etcd.membership else { return [] }
+
     // Only a running cluster's member list has IDs, or shows that a machine is gone.
-    guard case .stated = etcd.membership,
-      etcd.members.contains(where: { $0.id != nil || $0.isMachineGone })
-    else { return [] }
+    let isRunningCluster = etcd.members.contains { $0.id != nil || $0.isMachineGone }
+    guard isRunningCluster else { return [] }
 
     let staleMembers = etcd.members.filter { !$0.canVote }
-    let staleVoters = staleMembers.count { !$0.isLearner }
-    return staleMembers.map { member in
-      var violation = violation(member, staleVoters: staleVoters, in: etcd)
-      guard let moved = view.cluster.movedNodes.first(where: { $0.member == member.name }) else {
-        return violation
-      }
+    let staleVoterCount = staleMembers.count { !$0.isLearner }
 
-      // The machine still exists, but its address has changed.
-      violation.message =
-        "etcd member \(member.name) is listed at \(moved.oldAddress), but node \(moved.node) is now at \(moved.newAddress)"
-      violation.help =
-        "give \(moved.node) the address \(moved.oldAddress) again, or remove the member and join \(moved.node) anew"
-      return violation
+    var violations: [Violation] = []
+    for member in staleMembers {
+      var violation = staleMemberViolation(member, staleVoterCount: staleVoterCount, in: etcd)
+
+      // If the machine still exists at another address, report the move instead.
+      if let moved = view.cluster.movedNodes.first(where: { $0.member == member.name }) {
+        violation.message =
+          "etcd member \(member.name) is listed at \(moved.oldAddress), "
+          + "but node \(moved.node) is now at \(moved.newAddress)"
+        violation.help =
+          "give \(moved.node) the address \(moved.oldAddress) again, "
+          + "or remove the member and join \(moved.node) anew"
+      }
+      violations.append(violation)
     }
+    return violations
   }
 
-  /// Reports a member that never started or whose machine is gone. `staleVoters` counts all such
-  /// voting members, which raise the quorum without helping to reach it.
-  private func violation(_ member: Member, staleVoters: Int, in etcd: EtcdCluster) -> Violation {
+  /// Reports a member that never started or whose machine is gone.
+  ///
+  /// - Parameter staleVoterCount: The number of such voting members in `etcd`. They raise the
+  ///   quorum without helping to reach it.
+  private func staleMemberViolation(_ member: Member, staleVoterCount: Int, in etcd: EtcdCluster)
+    -> Violation
+  {
     let role = member.isLearner ? "learner" : "member"
     let title = member.isNameStated ? "etcd \(role) \(member.name)" : "an etcd \(role)"
     let idSuffix = member.id.map { " (\($0))" } ?? ""
@@ -78,12 +87,15 @@ struct EtcdStaleMember: Rule {
     var violation = Violation("\(title)\(idSuffix) \(fault), and \(effect)", at: member.span)
 
     if !member.isLearner {
-      let voters = etcd.voters.count
-      let runningVoters = voters - staleVoters
+      let voterCount = etcd.voters.count
+      let runningVoterCount = voterCount - staleVoterCount
       violation.notes = [
-        "quorum needs \(etcd.quorum) of the \(voters) members, and only \(max(0, runningVoters)) can be running"
+        "quorum needs \(etcd.quorum) of the \(voterCount) members, "
+          + "and only \(max(0, runningVoterCount)) can be running"
       ]
-      if runningVoters <= etcd.quorum { violation.grade = Self.noToleranceGrade }
+
+      let toleratesNoFailure = runningVoterCount <= etcd.quorum
+      if toleratesNoFailure { violation.grade = Self.noToleranceGrade }
     }
 
     let removal = removalCommand(for: member)
@@ -92,11 +104,14 @@ struct EtcdStaleMember: Rule {
       ? "if the machine is gone, remove the member with `\(removal)`"
       : "start the member, or remove it with `\(removal)`"
     violation.subject = "etcd"
-    // Other member lists lack this member, which needs no second finding.
+
+    // Other member lists lack this member. Sharing the subject of the findings that compare those
+    // lists avoids a second finding.
     if member.isMachineGone { violation.additionalSubjects = ["etcd members"] }
     return violation
   }
 
+  /// Returns the shell command that removes the member from its cluster.
   private func removalCommand(for member: Member) -> String {
     if let id = member.id { return "etcdctl member remove \(ShellWord.quoted(id))" }
 

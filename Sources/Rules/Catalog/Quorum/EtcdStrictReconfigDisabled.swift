@@ -51,6 +51,7 @@ struct EtcdStrictReconfigDisabled: Rule {
       guard let (flag, set) = invocation.flag(Self.flag), let text = flag.text,
         GoBool.parse(text) == false
       else { return nil }
+
       var violation = Violation(
         "\(Self.flag) is disabled, so adding or removing a member can lose quorum",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)

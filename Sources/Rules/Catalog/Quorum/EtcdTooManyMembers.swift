@@ -31,13 +31,18 @@ struct EtcdTooManyMembers: Rule {
     view.checkEachEtcdCluster { etcd in
       let count = etcd.voters.count
       guard count >= Self.recommendedMaximum else { return [] }
+
+      // A cluster of exactly the recommended maximum is valid, so it gets only advice.
       let isSeven = count == Self.recommendedMaximum
-      var violation = Violation(
-        isSeven
-          ? "7 \(etcd.memberNoun)s tolerate 3 failures, but 5 are usually enough"
-          : "\(count) \(etcd.memberNoun)s exceed the recommended maximum of \(Self.recommendedMaximum), which "
-            + "slows writes",
-        of: etcd.title, at: etcd.statedAt)
+      let message =
+        if isSeven {
+          "7 \(etcd.memberNoun)s tolerate 3 failures, but 5 are usually enough"
+        } else {
+          "\(count) \(etcd.memberNoun)s exceed the recommended maximum of "
+            + "\(Self.recommendedMaximum), which slows writes"
+        }
+
+      var violation = Violation(message, of: etcd.title, at: etcd.statedAt)
       violation.label = "every write waits for \(etcd.quorum) of \(count) members"
       violation.help = "run 5 members to tolerate 2 failures, or 7 if you need to tolerate 3"
       violation.grade = isSeven ? Self.sevenMembersGrade : nil

@@ -39,21 +39,27 @@ struct EtcdTwoMembers: Rule {
     // A two-node OpenShift cluster with fencing continues on one node (cluster-etcd-operator
     // `TwoNodeScalingStrategy`).
     guard view.cluster.stated.fencing == nil else { return [] }
+
     return view.checkEachEtcdCluster { etcd in
       guard etcd.voters.count == 2 else { return [] }
+
       var violation = Violation(
         "each of the 2 \(etcd.memberNoun)s\(etcd.countSourcePhrase) is a single point of failure"
           + (view.outageScope(of: etcd) ?? ""),
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
-      // With `.seen`, the input shows two members, but there may be more.
-      violation.help = view.cluster.helpToGrow(
-        etcd: etcd.basis == .seen
-          ? "check with `etcdctl member list` whether there are more members; if not, add a third"
-          : "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA")
+
+      // With the basis `.seen`, the input shows two members, but may not show all of them.
+      let mayHaveMoreMembers = etcd.basis == .seen
+      let advice =
+        mayHaveMoreMembers
+        ? "check with `etcdctl member list` whether there are more members; if not, add a third"
+        : "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA"
+      violation.help = view.cluster.helpToGrow(etcd: advice)
+
       // Let topology advice replace the help, unless the count is uncertain or the help is for
       // dqlite.
-      violation.concernsTopology = etcd.basis != .seen && !view.cluster.usesDqlite
+      violation.concernsTopology = !mayHaveMoreMembers && !view.cluster.usesDqlite
       return [violation]
     }
   }

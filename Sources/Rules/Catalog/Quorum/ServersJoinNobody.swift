@@ -48,55 +48,70 @@ struct ServersJoinNobody: Rule {
 
   /// Finds RKE2 agents that register on the API port. Only the supervisor port serves the CA
   /// certificate and the agent's config (docs.rke2.io, Quick Start).
-  private func agentsOnAPIPort(_ cluster: Cluster) -> [Violation] {
-    cluster.stated.clients.filter { $0.kind == .joiningAgent && $0.joinsRKE2 }.flatMap(\.servers)
-      .compactMap { server in
-        guard let address = HostPort.parse(server.value), address.port == StandardPort.apiServer
-        else { return nil }
+  private func agentsOnAPIPortViolations(in cluster: Cluster) -> [Violation] {
+    let rke2Agents = cluster.stated.clients.filter { $0.kind == .joiningAgent && $0.joinsRKE2 }
 
-        var violation = Violation(
-          "this node cannot join: RKE2 registers nodes on port 9345, not on the API port",
-          at: server.span)
-        violation.help = "use https://\(HostPort(host: address.host, port: Self.rke2JoinPort).text)"
-        violation.cause = server.value
-        return violation
-      }
+    var violations: [Violation] = []
+    for joinURL in rke2Agents.flatMap(\.servers) {
+      guard let address = HostPort.parse(joinURL.value), address.port == StandardPort.apiServer
+      else { continue }
+
+      let supervisorAddress = HostPort(host: address.host, port: Self.rke2JoinPort)
+      var violation = Violation(
+        "this node cannot join: RKE2 registers nodes on port 9345, not on the API port",
+        at: joinURL.span)
+      violation.help = "use https://\(supervisorAddress.text)"
+      // Agents with the same URL share one finding.
+      violation.cause = joinURL.value
+      violations.append(violation)
+    }
+    return violations
   }
 
   /// Reports machines that are meant to form one cluster but do not: etcd members without peers,
   /// servers that each have a SQLite database, and servers or agents with wrong join settings.
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+
+    // Members without peers each bootstrap their own cluster, unless the input has a complete member
+    // list that shows them in one.
     let members = cluster.invocations(of: .etcd)
     if !cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.hasNoPeers) {
       return peerlessMemberViolations(members)
     }
 
+    // With SQLite, no join setting can help, so those settings are not checked.
     if cluster.stated.usesSQLite {
-      let nodes = cluster.controlPlaneNodes.map { ($0.name, $0.span) }
+      let nodes = cluster.controlPlaneNodes.map { ClusterStarter(machine: $0.name, span: $0.span) }
       let reason = "SQLite cannot be shared between machines"
-      guard let violation = separateClusters(nodes, reason: reason) else { return [] }
+      guard let violation = separateClustersViolation(nodes, reason: reason) else { return [] }
       return [violation]
     }
 
     let servers = cluster.stated.separate
     var violations = repeatedBootstrapViolations(servers, cluster)
     violations += settingMismatchViolations(servers)
-    violations += agentsOnAPIPort(cluster)
-    violations += servers.compactMap {
-      missingJoinAddressViolation($0, cluster) ?? joinFailureViolation($0, cluster)
+    violations += agentsOnAPIPortViolations(in: cluster)
+    violations += servers.compactMap { server in
+      missingJoinAddressViolation(server, cluster) ?? joinFailureViolation(server, cluster)
     }
     return violations
   }
 
+  /// A machine that starts a cluster of its own, and the location at which to report it.
+  private struct ClusterStarter {
+    let machine: String
+    let span: Span
+  }
+
   /// Reports etcd members that are all configured without peers.
   private func peerlessMemberViolations(_ members: [Invocation]) -> [Violation] {
-    let machines = members.compactMap { member -> (machine: String, place: Span)? in
+    let starters = members.compactMap { member -> ClusterStarter? in
       guard let machine = member.machine, let anchor = member.anchor else { return nil }
-      return (machine, anchor)
+      return ClusterStarter(machine: machine, span: anchor)
     }
     let reason = "no --initial-cluster lists the other members"
-    guard var violation = separateClusters(machines, reason: reason) else { return [] }
+    guard var violation = separateClustersViolation(starters, reason: reason) else { return [] }
 
     violation.grade = Self.etcdMembersGrade
     violation.help = "list all members in --initial-cluster on each member that has no data yet"
@@ -107,9 +122,10 @@ struct ServersJoinNobody: Rule {
   private func repeatedBootstrapViolations(_ servers: [SeparateServer], _ cluster: Cluster)
     -> [Violation]
   {
-    let machines = servers.filter { $0.start == .startsNewCluster }.map { ($0.machine, $0.place) }
+    let bootstrappingServers = servers.filter { $0.start == .startsNewCluster }
+    let starters = bootstrappingServers.map { ClusterStarter(machine: $0.machine, span: $0.place) }
     let reason = "none is configured to join another"
-    guard var violation = separateClusters(machines, reason: reason) else { return [] }
+    guard var violation = separateClustersViolation(starters, reason: reason) else { return [] }
 
     violation.help =
       cluster.formats.contains(.k3s)
@@ -125,15 +141,17 @@ struct ServersJoinNobody: Rule {
     -> Violation?
   {
     guard case .lacks = server.start, cluster.formats.contains(.k3s),
-      let other = nodeToJoin(from: server, in: cluster)
+      let joinTarget = nodeToJoin(from: server, in: cluster)
     else { return nil }
 
     var violation = Violation(
       "\(server.machine) has no `server` setting, so on an empty disk it starts a separate cluster",
       at: server.place)
     violation.subject = server.machine
+
+    // k3s accepts joins on the API port, whereas RKE2 has a separate supervisor port.
     let port = cluster.managingTool == .rke2 ? Self.rke2JoinPort : StandardPort.apiServer
-    let address = HostPort(host: other.address?.value ?? other.name, port: port)
+    let address = HostPort(host: joinTarget.address?.value ?? joinTarget.name, port: port)
     violation.help =
       "start \(server.machine) with `--server https://\(address.text)` and the cluster's token"
     return violation
@@ -145,8 +163,11 @@ struct ServersJoinNobody: Rule {
     let hasNodeDump = cluster.formats.contains(.nodeDump)
     let existingMembers = cluster.etcd.members.filter { $0.id != nil || hasNodeDump }
     let memberNodes = existingMembers.compactMap(\.node).map { cluster.nodes[$0] }
-    return memberNodes.first { $0.name != server.machine }
-      ?? cluster.nodes.first { $0.name == server.founder }
+    if let otherMemberNode = memberNodes.first(where: { $0.name != server.machine }) {
+      return otherMemberNode
+    }
+
+    return cluster.nodes.first { $0.name == server.founder }
   }
 
   /// A setting in which a server differs from the first server.
@@ -156,6 +177,7 @@ struct ServersJoinNobody: Rule {
     let text: String
     let span: Span
 
+    /// The setting's key, which is the first word of `text`.
     var key: String { String(text.prefix { $0 != " " }) }
   }
 
@@ -166,81 +188,112 @@ struct ServersJoinNobody: Rule {
       guard case .differs(let text) = server.start else { return nil }
       return Difference(machine: server.machine, text: text, span: server.place)
     }
+
+    // A server has one entry for each setting in which it differs.
     let differencesByServer = differences.grouped(by: \.machine)
-    let serverGroups = differencesByServer.grouped { $0.map(\.text) }
-    return serverGroups.map(mismatchViolation)
+    let groupsWithEqualDifferences = differencesByServer.grouped { serverDifferences in
+      serverDifferences.map(\.text)
+    }
+    return groupsWithEqualDifferences.map(mismatchViolation)
   }
 
   /// Returns one violation for servers that all have the same differences.
+  ///
+  /// - Parameter differencesByServer: One array for each server. No array is empty, and all have
+  ///   the same descriptions.
   private func mismatchViolation(_ differencesByServer: [[Difference]]) -> Violation {
     let sharedDifferences = differencesByServer[0]
     let keys = Words.listed(sharedDifferences.map(\.key))
 
     // Each server is shown at its first difference.
-    let servers = differencesByServer.map { $0[0] }
-    let names = Words.listed(servers.map(\.machine))
-    let span = servers[0].span
+    let firstDifferences = differencesByServer.map { serverDifferences in serverDifferences[0] }
+    let machineNames = Words.listed(firstDifferences.map(\.machine))
+    let span = firstDifferences[0].span
+    let otherSpans = firstDifferences.map(\.span).filter { $0 != span }
 
     var violation = Violation(
-      "\(names) cannot join the cluster: \(keys) must match the first server", at: span)
-    violation.notes = sharedDifferences.map { "\($0.text) on \(names)" }
-    violation.related = servers.dropFirst().filter { $0.span != span }.prefix(4)
-      .map { .init("also differs", at: $0.span) }
+      "\(machineNames) cannot join the cluster: \(keys) must match the first server", at: span)
+    violation.notes = sharedDifferences.map { "\($0.text) on \(machineNames)" }
+    violation.related = otherSpans.prefix(4).map { .init("also differs", at: $0) }
     violation.help =
       "set the same \(Words.noun("value", for: sharedDifferences.count)) on all servers"
     return violation
   }
 
   /// Returns a violation if several machines each bootstrap their own cluster.
-  private func separateClusters(_ servers: [(machine: String, place: Span)], reason: String)
+  ///
+  /// - Parameter reason: The clause that ends the message and explains why they do.
+  private func separateClustersViolation(_ starters: [ClusterStarter], reason: String)
     -> Violation?
   {
-    guard servers.count > 1 else { return nil }
+    guard starters.count > 1 else { return nil }
 
-    let machines = servers.map(\.machine)
-    let names = servers.count > 2 ? Words.truncated(machines, after: 2) : Words.listed(machines)
-    var violation = Violation(
-      "\(names) each start a separate cluster: \(reason)",
-      at: servers[0].place)
-    violation.related = servers.dropFirst().filter { $0.place != servers[0].place }.prefix(4)
-      .map { .init("also starts a cluster", at: $0.place) }
+    let machines = starters.map(\.machine)
+    let names = machines.count > 2 ? Words.truncated(machines, after: 2) : Words.listed(machines)
+
+    // Machines that share a config have the same location, which is not shown again as related.
+    let span = starters[0].span
+    let otherSpans = starters.map(\.span).filter { $0 != span }
+
+    var violation = Violation("\(names) each start a separate cluster: \(reason)", at: span)
+    violation.related = otherSpans.prefix(4).map { .init("also starts a cluster", at: $0) }
     return violation
   }
 
   /// Returns a violation for a server that cannot be joined, or that has a wrong join address.
   private func joinFailureViolation(_ server: SeparateServer, _ cluster: Cluster) -> Violation? {
-    var violation: Violation
     switch server.start {
-    case .startsNewCluster, .joins, .differs: return nil
+    case .startsNewCluster, .joins, .differs:
+      return nil
     case .lacks(let option, _):
-      violation = Violation(
-        "no server can join \(server.machine) because it starts without \(option)",
-        at: server.place)
-      violation.subject = server.machine
-      // Each server that got the option would start a cluster of its own.
-      let isOneOfSeveral = cluster.stated.separate.count { $0.start == server.start } > 1
-      violation.help =
-        isOneOfSeveral
-        ? "start only the first server with \(option), and join the others to it"
-        : "start \(server.machine) with \(option), unless other servers have already joined it"
+      return missingOptionViolation(of: server, option: option, in: cluster)
     case .isSingle(let option):
-      violation = Violation(
+      var violation = Violation(
         "no server can join \(server.machine) because it starts with \(option)", at: server.place)
       violation.help = "remove \(option)"
+      return violation
     case .joinAddressUnreachable(let correctAddress):
-      violation = Violation(
-        "\(server.machine) cannot join the cluster: "
-          + (correctAddress == nil
-            ? "the join address is its own address" : "no server accepts joins at this address"),
-        at: server.place)
-      violation.grade = Self.wrongJoinAddressGrade
-      violation.help =
-        "set the join address to \(correctAddress ?? "the address of the first server")"
-      if let correctAddress {
-        violation.setFix(
-          "replace with \(correctAddress)", safety: .unsafe,
-          [.replaceText(server.place, correctAddress)])
-      }
+      return wrongJoinAddressViolation(of: server, correctAddress: correctAddress)
+    }
+  }
+
+  /// Reports a server that starts without `option`, which it needs before others can join it.
+  private func missingOptionViolation(
+    of server: SeparateServer, option: String, in cluster: Cluster
+  ) -> Violation {
+    var violation = Violation(
+      "no server can join \(server.machine) because it starts without \(option)", at: server.place)
+    violation.subject = server.machine
+
+    // If several servers lack the option, adding it to each would start several clusters.
+    let serversLackingOption = cluster.stated.separate.count { $0.start == server.start }
+    violation.help =
+      serversLackingOption > 1
+      ? "start only the first server with \(option), and join the others to it"
+      : "start \(server.machine) with \(option), unless other servers have already joined it"
+    return violation
+  }
+
+  /// Reports a server whose join address leads to no other server.
+  ///
+  /// - Parameter correctAddress: The address that accepts joins, or `nil` if the server tries to
+  ///   join itself, in which case the intended address is unknown.
+  private func wrongJoinAddressViolation(of server: SeparateServer, correctAddress: String?)
+    -> Violation
+  {
+    let reason =
+      correctAddress == nil
+      ? "the join address is its own address" : "no server accepts joins at this address"
+    var violation = Violation(
+      "\(server.machine) cannot join the cluster: \(reason)", at: server.place)
+    violation.grade = Self.wrongJoinAddressGrade
+    violation.help =
+      "set the join address to \(correctAddress ?? "the address of the first server")"
+
+    if let correctAddress {
+      violation.setFix(
+        "replace with \(correctAddress)", safety: .unsafe,
+        [.replaceText(server.place, correctAddress)])
     }
     return violation
   }
