@@ -33,42 +33,49 @@ struct LeaderElectDisabled: Rule {
 
   /// Returns whether a cluster with one control-plane node is meant to be highly available.
   private func needsStandby(_ cluster: Cluster) -> Bool {
-    cluster.isControlPlaneComplete && cluster.controlPlaneNodes.count == 1
-      && (cluster.etcd.voters.count > 1 || cluster.stated.requirements?.survive.isEmpty == false)
+    guard cluster.isControlPlaneComplete, cluster.controlPlaneNodes.count == 1 else { return false }
+
+    let hasRedundantEtcd = cluster.etcd.voters.count > 1
+    let failuresToSurvive = cluster.stated.requirements?.survive ?? []
+    return hasRedundantEtcd || !failuresToSurvive.isEmpty
   }
 
   /// Reports each replica of one component that has `--leader-elect=false`. That is harmless for a
   /// single replica, unless the cluster is meant to be highly available.
-  private func violations(of electors: [ControllerInstance], in view: ClusterView) -> [Violation] {
-    guard electors.count >= 2 || needsStandby(view.cluster) else { return [] }
+  private func violations(of replicas: [ControllerInstance], in view: ClusterView) -> [Violation] {
+    guard replicas.count >= 2 || needsStandby(view.cluster) else { return [] }
 
-    let isOffEverywhere = electors.allSatisfy {
-      view.election(of: $0.invocation).elect.value == false
+    let isDisabledEverywhere = replicas.allSatisfy { replica in
+      view.election(of: replica.invocation).elect.value == false
     }
-    return electors.compactMap { elector in
-      let invocation = elector.invocation
+
+    var violations: [Violation] = []
+    for replica in replicas {
+      let invocation = replica.invocation
       guard case .stated(false, let span) = view.election(of: invocation).elect,
-        let (_, set) = invocation.flag(LeaderElection.electFlag)
-      else { return nil }
+        let flagSet = invocation.flag(LeaderElection.electFlag)?.flagSet
+      else { continue }
 
-      let program = invocation.component.program
-      let all = electors.count == 2 ? "both" : "all \(electors.count)"
-      let effect =
-        if electors.count == 1 {
-          "no second replica can be added"
-        } else if view.isShared(flagSet: set) || isOffEverywhere {
-          "\(all) replicas are active at once"
-        } else {
-          "the replica on \(elector.name) is active alongside the elected leader"
-        }
+      let effect: String
+      if replicas.count == 1 {
+        effect = "no second replica can be added"
+      } else if view.isShared(flagSet: flagSet) || isDisabledEverywhere {
+        let quantifier = replicas.count == 2 ? "both" : "all \(replicas.count)"
+        effect = "\(quantifier) replicas are active at once"
+      } else {
+        // This replica ignores the lease, while the others still elect a leader among themselves.
+        effect = "the replica on \(replica.name) is active alongside the elected leader"
+      }
 
-      var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
-      violation.grade = electors.count == 1 ? Self.singleReplicaGrade : nil
+      var violation = Violation(
+        "leader election is disabled, so \(effect)", of: invocation.component.program, at: span)
+      violation.grade = replicas.count == 1 ? Self.singleReplicaGrade : nil
       violation.subject = ElectingComponent.subject(of: invocation)
       violation.setFix(
         "set --\(LeaderElection.electFlag) to true", safety: .safe,
-        [.setFlag(flagSet: set, name: LeaderElection.electFlag, value: "true")])
-      return violation
+        [.setFlag(flagSet: flagSet, name: LeaderElection.electFlag, value: "true")])
+      violations.append(violation)
     }
+    return violations
   }
 }

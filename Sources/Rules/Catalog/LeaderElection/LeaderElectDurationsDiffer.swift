@@ -30,66 +30,80 @@ struct LeaderElectDurationsDiffer: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    [view.cluster.controllerManagers, view.cluster.schedulers].compactMap {
-      violation(of: $0, view)
-    }
+    let replicasByComponent = [view.cluster.controllerManagers, view.cluster.schedulers]
+    return replicasByComponent.compactMap { replicas in violation(among: replicas, view) }
   }
 
-  private static let flag = LeaderElection.Timing.lease.flag
+  private static let leaseFlag = LeaderElection.Timing.lease.flag
 
   /// Reports replicas of one component whose lease durations differ, such as 15s on m1 and 60s on
   /// m2.
-  private func violation(of electors: [ControllerInstance], _ view: ClusterView) -> Violation? {
-    // Replicas that take their flags from the same flag sets cannot differ.
-    guard electors.contains(where: { $0.invocation.layers != electors[0].invocation.layers }) else {
-      return nil
-    }
+  private func violation(among replicas: [ControllerInstance], _ view: ClusterView) -> Violation? {
+    guard let firstInvocation = replicas.first?.invocation else { return nil }
 
-    // Compare only the replicas that start and have a known lease duration.
-    let replicas = electors.filter { elector in
-      let election = view.election(of: elector.invocation)
-      return view.cluster.starts(elector.invocation) && election.elect.value == true
-        && (election.lease.value ?? 0) > 0
-    }
-    let leases = replicas.map { view.election(of: $0.invocation).lease }
-    let flags = zip(replicas, leases).map { replica, lease in
-      ReplicaFlag(
-        name: replica.name, invocation: replica.invocation, flag: Self.flag,
+    // Replicas that take their flags from the same flag sets cannot differ.
+    let haveSameFlagSets = replicas.allSatisfy { $0.invocation.layers == firstInvocation.layers }
+    if haveSameFlagSets { return nil }
+
+    let candidates = replicas.filter { competesWithKnownLease($0, view) }
+    let leaseFlags = candidates.map { candidate in
+      let lease = view.election(of: candidate.invocation).lease
+      return ReplicaFlag(
+        name: candidate.name, invocation: candidate.invocation, flag: Self.leaseFlag,
         fact: lease.map(GoDuration.format))
     }
-    guard let drift = ReplicaDrift(flags) else { return nil }
+    // `drift.usual` has the most common duration, and `drift.other` has a different one.
+    guard let drift = ReplicaDrift(leaseFlags) else { return nil }
 
+    let component = firstInvocation.component
     var violation = Violation(
       "lease duration is \(drift.other.text) on \(drift.other.name) but \(drift.usual.text) on "
         + "\(drift.usual.name), so failover time depends on the leader",
-      of: electors[0].invocation.component.program, at: drift.span)
-    violation.related = drift.related { "lease duration \($0)" }
-    violation.timedComponents = [electors[0].invocation.component]
-    violation.help = "set the same --\(Self.flag) on all replicas"
-    violation.fix = fix(replicas.map { view.election(of: $0.invocation) })
+      of: component.program, at: drift.span)
+    violation.related = drift.related { duration in "lease duration \(duration)" }
+    violation.timedComponents = [component]
+    violation.help = "set the same --\(Self.leaseFlag) on all replicas"
+    violation.fix = fixAligningLeases(of: candidates.map { view.election(of: $0.invocation) })
     return violation
   }
 
+  /// Returns whether a replica starts, takes part in the election, and has a known, positive lease
+  /// duration.
+  private func competesWithKnownLease(_ replica: ControllerInstance, _ view: ClusterView) -> Bool {
+    let election = view.election(of: replica.invocation)
+    guard view.cluster.starts(replica.invocation), election.elect.value == true,
+      let lease = election.lease.value
+    else { return false }
+    return lease > 0
+  }
+
   /// Returns a fix that applies the majority's lease duration, or else the longest, to all
-  /// replicas. Every differing replica must set the flag, and its other durations must fit that lease.
-  private func fix(_ elections: [LeaderElection]) -> Fix? {
+  /// replicas. Returns `nil` if one of them cannot safely be changed.
+  private func fixAligningLeases(of elections: [LeaderElection]) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
-    guard let lease = leases.majority ?? leases.max(),
-      let reference = elections.first(where: { $0.lease.value == lease })
+    guard let targetLease = leases.majority ?? leases.max(),
+      let reference = elections.first(where: { $0.lease.value == targetLease })
     else { return nil }
 
-    let written = reference.invocation.flag(Self.flag)?.flag.text
-    let text = written ?? GoDuration.format(lease)
+    // Keep the user's spelling of the duration, such as `60s` rather than `1m`.
+    let writtenText = reference.invocation.flag(Self.leaseFlag)?.flag.text
+    let leaseText = writtenText ?? GoDuration.format(targetLease)
 
     var changes: [Change] = []
-    for election in elections where election.lease.value != lease {
-      guard let (_, set) = election.invocation.flag(Self.flag),
-        let timings = election.timings?.with(lease: lease),
-        timings == reference.timings || lease >= timings.shortestSafeLease
+    for election in elections where election.lease.value != targetLease {
+      // The fix only edits a flag that the replica already has.
+      guard let flagSet = election.invocation.flag(Self.leaseFlag)?.flagSet,
+        let newTimings = election.timings?.with(lease: targetLease)
       else { return nil }
-      changes.append(.setFlag(flagSet: set, name: Self.flag, value: text))
+
+      // The lease must leave room for this replica's renew deadline and retry period, unless the
+      // reference replica already runs with exactly these timings.
+      let matchesReference = newTimings == reference.timings
+      guard matchesReference || targetLease >= newTimings.shortestSafeLease else { return nil }
+
+      changes.append(.setFlag(flagSet: flagSet, name: Self.leaseFlag, value: leaseText))
     }
     return Fix(
-      "set the lease duration to \(text) on all replicas", safety: .unsafe, changes.uniqued)
+      "set the lease duration to \(leaseText) on all replicas", safety: .unsafe, changes.uniqued)
   }
 }

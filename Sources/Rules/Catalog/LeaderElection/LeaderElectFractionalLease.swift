@@ -35,15 +35,16 @@ struct LeaderElectFractionalLease: Rule {
 
   /// Reports a lease duration such as 15.5s. The lock stores whole seconds, and drops the fraction.
   private func violation(of elector: ElectingComponent) -> Violation? {
-    guard case .stated(let lease, let span) = elector.election.lease,
-      lease > 0, lease % LeaseTimings.second != 0
-    else { return nil }
+    guard case .stated(let lease, let span) = elector.election.lease, lease > 0 else { return nil }
 
+    // Durations are in nanoseconds.
+    let hasFraction = lease % LeaseTimings.second != 0
+    guard hasFraction else { return nil }
     let storedSeconds = lease / LeaseTimings.second
+
     // Only a Lease rejects 0s. Other lock types store it, and standbys then take over at once.
-    let isRefused =
-      storedSeconds == 0
-      && ElectionLock.fact(ElectionLock.kindFlag, elector.invocation).value == "leases"
+    let lockType = ElectionLock.fact(ElectionLock.kindFlag, elector.invocation).value
+    let isRefused = storedSeconds == 0 && lockType == "leases"
     let effect =
       if isRefused {
         "truncated to 0s, which the API server rejects, so no replica becomes leader"
@@ -56,10 +57,14 @@ struct LeaderElectFractionalLease: Rule {
     var violation = Violation(
       "\(elector.describe(.lease)) is \(effect)", of: elector.title([.lease]), at: span)
     violation.label = "not a whole number of seconds"
-    violation.grade = isRefused ? Self.refused : nil
     violation.subject = elector.subject
     violation.timedComponents = elector.timedComponents
-    violation.failingInvocations = isRefused ? [elector.invocation] : []
+    if isRefused {
+      violation.grade = Self.refused
+      violation.failingInvocations = [elector.invocation]
+    }
+
+    // Changing timings that work alters the failover time, which makes the fix unsafe.
     elector.setFix(&violation, for: .fractionalLease, safety: isRefused ? .safe : .unsafe)
     return violation
   }

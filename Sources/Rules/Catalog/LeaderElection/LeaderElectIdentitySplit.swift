@@ -34,32 +34,44 @@ struct LeaderElectIdentitySplit: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    [view.cluster.controllerManagers, view.cluster.schedulers].flatMap { electors in
-      ElectionLock.flags.compactMap { violation($0, electors, view) }
+    var violations: [Violation] = []
+    for replicas in [view.cluster.controllerManagers, view.cluster.schedulers] {
+      violations += ElectionLock.flags.compactMap { lockFlag in
+        violation(for: lockFlag, among: replicas, view)
+      }
     }
+    return violations
   }
 
-  /// Reports replicas that take part in the election but differ in `flag`, one of the lock's flags.
+  /// Reports replicas of one component that take part in the election but differ in `flag`, which
+  /// sets the lock's type, name or namespace.
   private func violation(
-    _ flag: String, _ electors: [ControllerInstance], _ view: ClusterView
+    for flag: String, among replicas: [ControllerInstance], _ view: ClusterView
   ) -> Violation? {
-    let isSet = electors.contains { $0.invocation.flag(flag) != nil }
-    guard isSet, let component = electors.first?.invocation.component else { return nil }
-
-    let standard = ElectionLock.standard(flag, component)
-    let replicas = electors.map { elector -> ReplicaFlag? in
-      guard view.election(of: elector.invocation).elect.value == true else { return nil }
-      return ReplicaFlag(
-        name: elector.name, invocation: elector.invocation, flag: flag,
-        fact: ElectionLock.fact(flag, elector.invocation))
+    // Replicas that all use the default cannot differ.
+    let isSetOnAnyReplica = replicas.contains { $0.invocation.flag(flag) != nil }
+    guard isSetOnAnyReplica, let component = replicas.first?.invocation.component else {
+      return nil
     }
-    guard let drift = ReplicaDrift(replicas, preferring: standard) else { return nil }
 
+    // A replica without leader election takes no lock.
+    let candidates = replicas.filter { view.election(of: $0.invocation).elect.value == true }
+    let lockFlags = candidates.map { candidate in
+      ReplicaFlag(
+        name: candidate.name, invocation: candidate.invocation, flag: flag,
+        fact: ElectionLock.fact(flag, candidate.invocation))
+    }
+
+    // `drift.usual` has the most common value, or the default in a tie. `drift.other` differs.
+    let defaultValue = ElectionLock.standard(flag, component)
+    guard let drift = ReplicaDrift(lockFlags, preferring: defaultValue) else { return nil }
+
+    let settingName = ElectionLock.title(flag)
     var violation = Violation(
-      "\(ElectionLock.title(flag)) is \(drift.other.text) on \(drift.other.name) but "
+      "\(settingName) is \(drift.other.text) on \(drift.other.name) but "
         + "\(drift.usual.text) on \(drift.usual.name), so two leaders are active at once",
       of: component.program, at: drift.span)
-    violation.related = drift.related { "\(ElectionLock.title(flag)) \($0)" }
+    violation.related = drift.related { value in "\(settingName) \(value)" }
     violation.help = "set the same --\(flag) on all replicas"
     violation.fix = drift.fix(to: drift.usual.text)
     return violation

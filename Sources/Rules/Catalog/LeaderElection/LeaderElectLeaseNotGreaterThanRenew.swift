@@ -52,6 +52,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
         ExampleText.controllerManager("leader-elect: false", "leader-elect-lease-duration: 8s")),
     ])
 
+  /// Returns an example kubeadm config that sets the scheduler's lease duration.
   private static func kubeadm(_ lease: String) -> String {
     ExampleText.kubeadm(
       "scheduler:", "  extraArgs:", "    - name: leader-elect-lease-duration",
@@ -62,21 +63,24 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     (view.electingComponentsWithFlags + view.coordinatingAPIServers).compactMap(violation)
   }
 
+  /// Reports a lease duration that does not exceed the renew deadline, which client-go rejects.
   private func violation(of elector: ElectingComponent) -> Violation? {
     guard let lease = elector.election.lease.value,
       let renewDeadline = elector.election.renewDeadline.value,
-      LeaseTimings.isTooShort(lease: lease, forRenewDeadline: renewDeadline),
-      var violation = elector.violation(
-        [.lease, .renewDeadline],
-        "\(elector.describe(.lease)) is not greater than \(elector.describe(.renewDeadline)), so it "
-          + "will not start")
+      LeaseTimings.isTooShort(lease: lease, forRenewDeadline: renewDeadline)
     else { return nil }
+
+    let message =
+      "\(elector.describe(.lease)) is not greater than \(elector.describe(.renewDeadline)), so it "
+      + "will not start"
+    // There is no location to report unless the user wrote one of the two durations.
+    guard var violation = elector.violation([.lease, .renewDeadline], message) else { return nil }
     violation.failingInvocations = [elector.invocation]
 
-    // The first fix keeps the user's lease if it can. The next one also applies if the file has no
-    // place for the flags that the first one adds.
-    violation.fixes = elector.fixes(
-      for: .leaseWithinRenewDeadline(stated: elector.statedDurations), safety: .safe)
+    // The preferred fix keeps the user's lease duration if it can, which may require new flags. The
+    // second fix is the fallback for a file that has no place for them.
+    let fault = LeaseFault.leaseWithinRenewDeadline(stated: elector.statedDurations)
+    violation.fixes = elector.fixes(for: fault, safety: .safe)
     violation.help =
       violation.fix?.title
       ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"

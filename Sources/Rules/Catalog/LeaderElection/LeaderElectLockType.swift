@@ -40,46 +40,80 @@ struct LeaderElectLockType: Rule {
   ]
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.cluster.invocations.compactMap { $0.component.electsLeader ? violation($0, view) : nil }
+    let electingInvocations = view.cluster.invocations.filter(\.component.electsLeader)
+    return electingInvocations.compactMap { violation(of: $0, view) }
   }
 
   /// Reports a lock type other than `leases`, such as `endpoints`, unless leader election is
   /// disabled.
-  private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
-    guard let (flag, set) = invocation.flag(ElectionLock.kindFlag), let text = flag.text,
-      text != "leases", view.election(of: invocation).elect.value != false
+  private func violation(of invocation: Invocation, _ view: ClusterView) -> Violation? {
+    guard let (flag, flagSet) = invocation.flag(ElectionLock.kindFlag), let lockType = flag.text,
+      lockType != "leases"
     else { return nil }
+    if view.election(of: invocation).elect.value == false { return nil }
 
-    // An unknown type is always rejected. For a removed type, that depends on the version.
     let version = view.cluster.version
-    let removedIn = Self.removalVersions[text]
-    var isRefused = removedIn == nil
-    if let removedIn, let version {
-      if version <= KubernetesVersion(major: 1, minor: 19, patch: nil) { return nil }
-      isRefused = version >= KubernetesVersion(major: 1, minor: removedIn, patch: nil)
+    let removalMinor = Self.removalVersions[lockType]
+    let support = support(ofLockTypeRemovedIn: removalMinor, on: version)
+    if support == .supported { return nil }
+
+    let effect =
+      if let removalMinor {
+        "prevents startup on Kubernetes 1.\(removalMinor) and later"
+      } else {
+        "is invalid and prevents startup"
+      }
+    var violation = Violation(
+      "leader election lock type `\(lockType)` \(effect)", of: view.title(ofFlagSet: flagSet),
+      at: flag.valueSpan)
+    if support == .rejected {
+      violation.failingInvocations = [invocation]
+    } else {
+      violation.grade = Self.deprecatedGrade
     }
 
-    let title = view.title(ofFlagSet: set)
-    let effect =
-      removedIn.map { "prevents startup on Kubernetes 1.\($0) and later" }
-      ?? "is invalid and prevents startup"
-    var violation = Violation(
-      "leader election lock type `\(text)` \(effect)", of: title, at: flag.valueSpan)
-    violation.grade = isRefused ? nil : Self.deprecatedGrade
-
-    // Switching directly from `endpoints` or `configmaps` (removed in 1.24) to `leases` would let an
-    // old and a new replica both lead.
-    let needsTwoSteps = !isRefused && removedIn == 24
-    // The intermediate type was removed in 1.27, so the fix uses it only if the version is known.
-    let nextType = needsTwoSteps && version != nil ? "\(text)leases" : "leases"
+    // While the old replicas still run, switching directly from `endpoints` or `configmaps` (both
+    // removed in 1.24) to `leases` would let an old and a new replica both lead.
+    let needsTwoSteps = support == .deprecated && removalMinor == 24
+    let intermediateType = "\(lockType)leases"
     violation.help =
       needsTwoSteps
-      ? "switch all replicas to `\(text)leases` first, then to `leases`, to avoid having two leaders"
+      ? "switch all replicas to `\(intermediateType)` first, then to `leases`, "
+        + "to avoid having two leaders"
       : "set --\(ElectionLock.kindFlag) to `leases`"
-    violation.failingInvocations = isRefused ? [invocation] : []
+
+    // The intermediate type was removed in 1.27, so the fix uses it only if the version is known.
+    let nextType = needsTwoSteps && version != nil ? intermediateType : "leases"
     violation.setFix(
-      "set the lock type to \(nextType)", safety: isRefused ? .safe : .unsafe,
-      [.setFlag(flagSet: set, name: ElectionLock.kindFlag, value: nextType)])
+      "set the lock type to \(nextType)", safety: support == .rejected ? .safe : .unsafe,
+      [.setFlag(flagSet: flagSet, name: ElectionLock.kindFlag, value: nextType)])
     return violation
+  }
+
+  /// The status of a lock type in the cluster's Kubernetes version.
+  private enum LockTypeSupport {
+    case supported
+    /// The type still works, or the version is unknown, but a later version rejects it.
+    case deprecated
+    /// The component exits at startup.
+    case rejected
+  }
+
+  /// Returns the status of a lock type other than `leases`.
+  ///
+  /// - Parameters:
+  ///   - removalMinor: The minor version that removed the type, or `nil` if it never existed.
+  ///   - version: The cluster's Kubernetes version, or `nil` if it is unknown.
+  private func support(ofLockTypeRemovedIn removalMinor: Int?, on version: KubernetesVersion?)
+    -> LockTypeSupport
+  {
+    guard let removalMinor else { return .rejected }
+    guard let version else { return .deprecated }
+
+    // `leases` became the default in 1.20.
+    if version <= KubernetesVersion(major: 1, minor: 19, patch: nil) { return .supported }
+
+    let removalVersion = KubernetesVersion(major: 1, minor: removalMinor, patch: nil)
+    return version >= removalVersion ? .rejected : .deprecated
   }
 }

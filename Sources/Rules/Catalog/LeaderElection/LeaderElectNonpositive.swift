@@ -35,18 +35,20 @@ struct LeaderElectNonpositive: Rule {
     view.electingComponentsWithFlags.compactMap(violation)
   }
 
+  /// Reports all of a component's durations that are zero or negative in one violation.
   private func violation(of elector: ElectingComponent) -> Violation? {
-    let nonpositive = LeaderElection.Timing.allCases.filter { timing in
+    let nonpositiveTimings = LeaderElection.Timing.allCases.filter { timing in
       guard let duration = elector.election.duration(timing).value else { return false }
       return LeaseTimings.isTooShort(duration)
     }
-    if nonpositive.isEmpty { return nil }
-    let described = Words.listed(nonpositive.map(elector.describe))
-    guard
-      var violation = elector.violation(
-        nonpositive,
-        "\(described) \(nonpositive.count == 1 ? "is" : "are") not positive, so it will not start")
-    else { return nil }
+    if nonpositiveTimings.isEmpty { return nil }
+
+    let descriptions = Words.listed(nonpositiveTimings.map(elector.describe))
+    let verb = nonpositiveTimings.count == 1 ? "is" : "are"
+    let message = "\(descriptions) \(verb) not positive, so it will not start"
+    // There is no location to report unless the user wrote one of these durations.
+    guard var violation = elector.violation(nonpositiveTimings, message) else { return nil }
+
     violation.label = "must be greater than 0"
     violation.help = "set a positive duration, or remove the flag to use the default"
     elector.setFix(&violation, for: .nonpositiveDuration, safety: .safe)

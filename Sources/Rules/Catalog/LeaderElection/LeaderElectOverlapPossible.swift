@@ -43,24 +43,36 @@ struct LeaderElectOverlapPossible: Rule {
   /// Reports timings that let a standby take over before the old leader stops. The leader can stay
   /// active for the renew deadline plus one retry period, so 14s plus 2s exceeds a 15s lease by 1s.
   private func violation(of elector: ElectingComponent) -> Violation? {
-    guard let timings = elector.election.timings,
-      min(timings.lease, timings.renewDeadline, timings.retryPeriod) > 0,
-      // A lease that is truncated to 0s elects no leader, so leaders cannot overlap.
-      timings.storedLease > 0, timings.overlapMargin <= 0
-    else { return nil }
-    let overlap = GoDuration.format(Int64(0).saturatingSubtract(timings.overlapMargin))
-    let effect =
-      timings.overlapMargin == 0
-      ? "the lease timings leave no margin between the old leader stopping and a standby taking over"
-      : "the old leader can stay active for \(overlap) after a standby takes over"
-    guard var violation = elector.violation(LeaderElection.Timing.allCases, effect) else {
+    guard let timings = elector.election.timings else { return nil }
+
+    // Leaders cannot overlap if none is elected. client-go rejects a duration that is not positive,
+    // and the API server rejects a lease that is truncated to 0s.
+    let shortestDuration = min(timings.lease, timings.renewDeadline, timings.retryPeriod)
+    guard shortestDuration > 0, timings.storedLease > 0 else { return nil }
+
+    // The margin is the time from the old leader's last action to the earliest takeover.
+    let margin = timings.overlapMargin
+    guard margin <= 0 else { return nil }
+
+    let message: String
+    if margin == 0 {
+      message =
+        "the lease timings leave no margin between the old leader stopping and a standby "
+        + "taking over"
+    } else {
+      // This negates the margin without overflowing.
+      let overlap = GoDuration.format(Int64(0).saturatingSubtract(margin))
+      message = "the old leader can stay active for \(overlap) after a standby takes over"
+    }
+    guard var violation = elector.violation(LeaderElection.Timing.allCases, message) else {
       return nil
     }
-    violation.grade = timings.overlapMargin < 0 ? nil : Self.zeroMarginGrade
+
+    if margin == 0 { violation.grade = Self.zeroMarginGrade }
     violation.notes = [
       "the safety margin is lease \(GoDuration.format(timings.storedLease)) − "
         + "\(elector.describe(.renewDeadline)) − \(elector.describe(.retryPeriod)) = "
-        + GoDuration.format(timings.overlapMargin)
+        + GoDuration.format(margin)
     ]
     elector.setFix(&violation, for: .overlap, safety: .unsafe)
     return violation

@@ -41,6 +41,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     (view.electingComponentsWithFlags + view.coordinatingAPIServers).compactMap(violation)
   }
 
+  /// Reports a renew deadline of at most 1.2 retry periods, which client-go rejects.
   private func violation(of elector: ElectingComponent) -> Violation? {
     guard let renewDeadline = elector.election.renewDeadline.value,
       let retryPeriod = elector.election.retryPeriod.value,
@@ -52,11 +53,12 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     let isAPIServer = elector.invocation.component == .apiServer
     if isAPIServer, renewDeadline > retryPeriod { return nil }
 
-    let fault =
+    let limitAndEffect =
       isAPIServer
       ? "\(elector.describe(.retryPeriod)), so it will not start"
       : "1.2 times \(elector.describe(.retryPeriod)), so it exits when leader election begins"
-    let message = "\(elector.describe(.renewDeadline)) is not greater than \(fault)"
+    let message = "\(elector.describe(.renewDeadline)) is not greater than \(limitAndEffect)"
+    // There is no location to report unless the user wrote one of the two durations.
     guard var violation = elector.violation([.retryPeriod, .renewDeadline], message) else {
       return nil
     }
@@ -67,9 +69,11 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     ]
     violation.failingInvocations = [elector.invocation]
 
+    // A fix also sets the help, so the generic help applies only if there is no fix.
     elector.setFix(&violation, for: .renewDeadlineWithinRetry, safety: .safe)
-    violation.help =
-      violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(lowerBound)"
+    if violation.help == nil {
+      violation.help = "raise \(elector.settingName(of: .renewDeadline)) above \(lowerBound)"
+    }
 
     // If the other replicas agree on their durations, copying those replaces the fix above.
     violation.setFix(by: elector.fixCopyingReplicas)

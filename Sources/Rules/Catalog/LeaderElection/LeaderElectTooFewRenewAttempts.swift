@@ -32,24 +32,29 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     view.electingComponentsWithFlags.compactMap(violation)
   }
 
+  /// Reports a renew deadline that allows fewer attempts than the defaults, which allow five: a
+  /// deadline of 10s with a retry period of 2s.
   private func violation(of elector: ElectingComponent) -> Violation? {
-    // The defaults allow five attempts: a renew deadline of 10s with a retry period of 2s.
-    guard let renewDeadline = elector.election.renewDeadline.value,
-      let retryPeriod = elector.election.retryPeriod.value, renewDeadline > 0,
-      renewDeadline < retryPeriod.saturatingMultiply(5)
+    guard let renewDeadline = elector.election.renewDeadline.value, renewDeadline > 0,
+      let retryPeriod = elector.election.retryPeriod.value
     else { return nil }
+
+    // The deadline is positive, so this also rules out a retry period of zero or less.
+    let allowsFewerThanFiveAttempts = renewDeadline < retryPeriod.saturatingMultiply(5)
+    guard allowsFewerThanFiveAttempts else { return nil }
 
     let attempts = renewDeadline / retryPeriod
     let periods = Words.counted(Int(attempts), "retry period")
-    guard
-      var violation = elector.violation(
-        [.retryPeriod, .renewDeadline],
-        "\(elector.describe(.renewDeadline)) allows only \(periods) of "
-          + "\(GoDuration.format(retryPeriod)), so a brief stall can lose the lease")
-    else { return nil }
+    let message =
+      "\(elector.describe(.renewDeadline)) allows only \(periods) of "
+      + "\(GoDuration.format(retryPeriod)), so a brief stall can lose the lease"
+    // There is no location to report unless the user wrote one of the two durations.
+    guard var violation = elector.violation([.retryPeriod, .renewDeadline], message) else {
+      return nil
+    }
 
-    let isBelowThree = renewDeadline < retryPeriod.saturatingMultiply(3)
-    violation.grade = isBelowThree ? nil : Self.fewAttemptsGrade
+    let allowsFewerThanThreeAttempts = renewDeadline < retryPeriod.saturatingMultiply(3)
+    violation.grade = allowsFewerThanThreeAttempts ? nil : Self.fewAttemptsGrade
     violation.notes = [
       "if the API server hangs, only two attempts fit, because each waits half the renew deadline"
     ]

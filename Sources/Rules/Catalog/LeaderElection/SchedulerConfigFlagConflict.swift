@@ -21,6 +21,7 @@ struct SchedulerConfigFlagConflict: Rule {
         beside: ["kube-scheduler.service": unit("--leader-elect-lease-duration=15000ms")]),
     ])
 
+  /// Returns an example unit file that runs the scheduler with a config file and `flag`.
   private static func unit(_ flag: String) -> String {
     ExampleText.unit(
       "/usr/bin/kube-scheduler", "--config=/etc/kubernetes/scheduler.yaml", flag)
@@ -32,32 +33,48 @@ struct SchedulerConfigFlagConflict: Rule {
 
   /// Reports each field of the scheduler's config files that a flag overrides with another value.
   private func violations(of invocation: Invocation, in view: ClusterView) -> [Violation] {
-    let sets = view.cluster.flagSets
-    let configFiles = invocation.layers.filter { sets[$0].style == .configurationFields }
-    return configFiles.flatMap { file in
-      sets[file].flags.compactMap { field -> Violation? in
-        // Two config files belong to two schedulers or two revisions, so neither overrides the
-        // other.
-        guard let (flag, set) = invocation.flag(field.name), !configFiles.contains(set),
-          let flagValue = flag.text, let fieldValue = field.text,
-          !areEquivalent(field.name, flagValue, fieldValue)
-        else { return nil }
+    // A config file is read as a flag set, with each field under the name of its flag.
+    let flagSets = view.cluster.flagSets
+    let configFileSets = invocation.layers.filter { flagSets[$0].style == .configurationFields }
 
-        var violation = Violation(
-          "--\(field.name)=\(flagValue) overrides the value \(fieldValue) in the config file",
-          of: "kube-scheduler", at: field.valueSpan)
-        violation.related = [.init("flag set to \(flagValue) here", at: flag.valueSpan)]
-        violation.help = "remove either --\(field.name) or this field"
-        violation.setFix(
-          "set the field to \(flagValue) to match the flag", safety: .safe,
-          [.setFlag(flagSet: file, name: field.name, value: flagValue)])
-        return violation
+    var violations: [Violation] = []
+    for configFileSet in configFileSets {
+      for field in flagSets[configFileSet].flags {
+        guard let (effectiveFlag, effectiveSet) = invocation.flag(field.name) else { continue }
+
+        // Only a flag overrides a field. Two config files belong to two schedulers or two
+        // revisions, so neither overrides the other.
+        if configFileSets.contains(effectiveSet) { continue }
+
+        if let violation = conflict(of: field, in: configFileSet, with: effectiveFlag) {
+          violations.append(violation)
+        }
       }
     }
+    return violations
+  }
+
+  /// Reports a config file field if the flag that overrides it has a different value.
+  ///
+  /// - Parameter configFileSet: The index of the flag set that contains `field`.
+  private func conflict(of field: Flag, in configFileSet: Int, with flag: Flag) -> Violation? {
+    guard let flagValue = flag.text, let fieldValue = field.text,
+      !areEquivalent(flagValue, fieldValue, forFlag: field.name)
+    else { return nil }
+
+    var violation = Violation(
+      "--\(field.name)=\(flagValue) overrides the value \(fieldValue) in the config file",
+      of: "kube-scheduler", at: field.valueSpan)
+    violation.related = [.init("flag set to \(flagValue) here", at: flag.valueSpan)]
+    violation.help = "remove either --\(field.name) or this field"
+    violation.setFix(
+      "set the field to \(flagValue) to match the flag", safety: .safe,
+      [.setFlag(flagSet: configFileSet, name: field.name, value: flagValue)])
+    return violation
   }
 
   /// Returns whether two values of a flag are equivalent, such as `1m` and `60s`.
-  private func areEquivalent(_ flag: String, _ first: String, _ second: String) -> Bool {
+  private func areEquivalent(_ first: String, _ second: String, forFlag flag: String) -> Bool {
     if first == second { return true }
 
     let isDuration = LeaderElection.Timing(rawValue: flag) != nil
@@ -68,6 +85,7 @@ struct SchedulerConfigFlagConflict: Rule {
       return firstDuration == secondDuration
     }
 
+    // Go accepts several spellings of a Boolean, such as `true`, `True` and `1`.
     guard let firstBool = GoBool.parse(first) else { return false }
     return firstBool == GoBool.parse(second)
   }
