@@ -40,100 +40,138 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    missingURLViolations(in: view) + unservedClientURLs(in: view) + unreachablePeerURLs(in: view)
+    missingURLViolations(in: view)
+      + unservedClientURLViolations(in: view)
+      + unreachablePeerURLViolations(in: view)
       + peerSchemeViolations(in: view)
   }
 
-  /// Finds members that serve peers with a scheme other than the one they advertise. One reachable
-  /// end is enough for two members to communicate, so etcd is down only if every member has this
-  /// fault.
+  /// A member that serves its advertised peer URL with a different scheme.
+  private struct PeerSchemeMismatch {
+    let invocation: Invocation
+    let advertisedURL: Located<EndpointURL>
+    let servedScheme: String
+  }
+
+  /// Reports, in one violation, the members that serve peers with a scheme other than the one they
+  /// advertise.
   private func peerSchemeViolations(in view: ClusterView) -> [Violation] {
     let members = view.cluster.invocations(of: .etcd)
-    let faulty = members.compactMap {
-      invocation -> (invocation: Invocation, url: Located<EndpointURL>, served: String)? in
-      guard let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"]) else {
-        return nil
-      }
-
-      // The member is faulty if it serves none of its peer URLs, and the first has the wrong
-      // scheme.
-      let urls = view.urls(of: "initial-advertise-peer-urls", invocation)
-      let answers = urls.map { listeners.answer(to: $0.value) }
-      guard !answers.contains(.served), case .scheme(let served) = answers.first else { return nil }
-      return (invocation, urls[0], served)
-    }
-    guard let (_, url, served) = faulty.first, let advertised = url.value.scheme else { return [] }
+    let mismatches = members.compactMap { peerSchemeMismatch(of: $0, in: view) }
+    guard let first = mismatches.first, let advertisedScheme = first.advertisedURL.value.scheme
+    else { return [] }
 
     var violation = Violation(
-      "etcd advertises its peer URL as \(advertised) but serves \(served) on that port, so other members "
-        + "cannot connect", at: url.span)
-    violation.related = faulty.dropFirst().map { .init("also here", at: $0.url.span) }
-    violation.help = "use \(advertised):// in --listen-peer-urls"
+      "etcd advertises its peer URL as \(advertisedScheme) but serves \(first.servedScheme) on "
+        + "that port, so other members cannot connect", at: first.advertisedURL.span)
+    violation.related = mismatches.dropFirst().map { .init("also here", at: $0.advertisedURL.span) }
+    violation.help = "use \(advertisedScheme):// in --listen-peer-urls"
 
-    // `outages` is set if the input has live state, which takes precedence over the flags.
-    if faulty.count == members.count, members.count > 1, view.cluster.stated.outages == nil {
-      violation.failingInvocations = faulty.map(\.invocation)
+    // One reachable end is enough for two members to communicate, so etcd is down only if every
+    // member has this fault. Live state takes precedence over what the flags suggest.
+    let noMembersCanCommunicate = members.count > 1 && mismatches.count == members.count
+    let hasLiveState = view.cluster.stated.outages != nil
+    if noMembersCanCommunicate, !hasLiveState {
+      violation.failingInvocations = mismatches.map(\.invocation)
     } else {
       violation.grade = Self.unservedURL
     }
     return [violation]
   }
 
-  /// Finds members that advertise a peer URL but listen only on loopback. If all members do, etcd
-  /// never elects a leader.
-  private func unreachablePeerURLs(in view: ClusterView) -> [Violation] {
-    let members = view.cluster.invocations(of: .etcd)
-    let faulty = members.compactMap { invocation -> (invocation: Invocation, span: Span)? in
-      let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"])
-      let unreachable = view.urls(of: "initial-advertise-peer-urls", invocation)
-        .first { !$0.value.isLoopback && listeners?.answer(to: $0.value) == .nobody }
-      guard let unreachable else { return nil }
-      return (invocation, unreachable.span)
+  /// Returns a mismatch if the member serves none of its advertised peer URLs, and the first one has
+  /// the wrong scheme.
+  private func peerSchemeMismatch(of invocation: Invocation, in view: ClusterView)
+    -> PeerSchemeMismatch?
+  {
+    guard let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"]) else {
+      return nil
     }
-    guard let span = faulty.first?.span else { return [] }
 
-    let text = view.file(span.file)?.text(span) ?? ""
+    let advertisedURLs = view.urls(of: "initial-advertise-peer-urls", invocation)
+    let servesAnyURL = advertisedURLs.contains { listeners.answer(to: $0.value) == .served }
+    guard !servesAnyURL, let firstURL = advertisedURLs.first,
+      case .scheme(let servedScheme) = listeners.answer(to: firstURL.value)
+    else { return nil }
+
+    return PeerSchemeMismatch(
+      invocation: invocation, advertisedURL: firstURL, servedScheme: servedScheme)
+  }
+
+  /// Reports, in one violation, the members that advertise a routable peer URL but listen only on
+  /// loopback.
+  private func unreachablePeerURLViolations(in view: ClusterView) -> [Violation] {
+    let members = view.cluster.invocations(of: .etcd)
+    let unreachableURLs = members.compactMap { firstUnreachablePeerURL(of: $0, in: view) }
+    guard let span = unreachableURLs.first?.span else { return [] }
+
+    let urlText = view.file(span.file)?.text(span) ?? ""
     var violation = Violation(
-      "etcd advertises peer URL \(text) but does not listen on it, so other members cannot connect",
-      at: span)
-    violation.related = faulty.dropFirst().map { .init("also here", at: $0.span) }
+      "etcd advertises peer URL \(urlText) but does not listen on it, so other members cannot "
+        + "connect", at: span)
+    violation.related = unreachableURLs.dropFirst().map { .init("also here", at: $0.span) }
     violation.help = "add the address to --listen-peer-urls"
-    if faulty.count == members.count, members.count > 1 {
-      violation.failingInvocations = faulty.map(\.invocation)
+
+    // If no member can be reached, etcd never elects a leader.
+    let noMembersCanCommunicate = members.count > 1 && unreachableURLs.count == members.count
+    if noMembersCanCommunicate {
+      violation.failingInvocations = members
     } else {
       violation.grade = Self.unservedURL
     }
     return [violation]
+  }
+
+  /// Returns the first routable peer URL that the member advertises but does not listen on.
+  private func firstUnreachablePeerURL(of invocation: Invocation, in view: ClusterView)
+    -> Located<EndpointURL>?
+  {
+    guard let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"]) else {
+      return nil
+    }
+    return view.urls(of: "initial-advertise-peer-urls", invocation).first { url in
+      !url.value.isLoopback && listeners.answer(to: url.value) == .nobody
+    }
   }
 
   /// Finds client URLs that a member advertises but does not serve.
-  private func unservedClientURLs(in view: ClusterView) -> [Violation] {
-    let servers = view.serversWithStatedLists
-    let urlsInUse = Set(servers.flatMap(\.servers.endpoints).compactMap(\.url))
-    return view.cluster.invocations(of: .etcd).flatMap { invocation -> [Violation] in
-      guard let listeners = EtcdListeners(invocation, in: view) else { return [] }
-      return view.urls(of: "advertise-client-urls", invocation).compactMap { url in
+  private func unservedClientURLViolations(in view: ClusterView) -> [Violation] {
+    let apiServers = view.serversWithStatedLists
+    let urlsInUse = Set(apiServers.flatMap(\.servers.endpoints).compactMap(\.url))
+
+    var violations: [Violation] = []
+    for invocation in view.cluster.invocations(of: .etcd) {
+      guard let listeners = EtcdListeners(invocation, in: view) else { continue }
+
+      for url in view.urls(of: "advertise-client-urls", invocation) {
         let answer = listeners.answer(to: url.value)
-        guard answer != .served, answer != .unknown else { return nil }
+        if answer == .served || answer == .unknown { continue }
 
         var violation = unservedURLViolation(
-          url, answer, isInUse: urlsInUse.contains(url.value), view)
-        violation.failingInvocations = view.invocationsWithoutEtcd(servers)
-        return violation
+          url, answer: answer, isInUse: urlsInUse.contains(url.value), view)
+        // The member itself runs. Only the API servers that can reach no endpoint fail to start.
+        violation.failingInvocations = view.invocationsWithoutEtcd(apiServers)
+        violations.append(violation)
       }
     }
+    return violations
   }
 
   /// Returns the violation for a client URL whose address or scheme the member does not serve.
-  /// `isInUse` is whether an API server lists the URL, in which case the listener must change.
+  ///
+  /// - Parameters:
+  ///   - answer: The result of connecting to `url`.
+  ///   - isInUse: Whether an API server lists the URL, in which case the listener must change
+  ///     rather than the advertised URL.
   private func unservedURLViolation(
-    _ url: Located<EndpointURL>, _ answer: EtcdListeners.Answer, isInUse: Bool, _ view: ClusterView
+    _ url: Located<EndpointURL>, answer: EtcdListeners.Answer, isInUse: Bool, _ view: ClusterView
   ) -> Violation {
-    let text = view.file(url.span.file)?.text(url.span) ?? ""
+    let urlText = view.file(url.span.file)?.text(url.span) ?? ""
+
     // Unless the scheme is the fault, nothing listens at the address.
-    guard case .scheme(let scheme) = answer, let advertised = url.value.scheme else {
+    guard case .scheme(let servedScheme) = answer, let advertisedScheme = url.value.scheme else {
       var violation = Violation(
-        "etcd advertises client URL \(text) but does not listen on it", at: url.span)
+        "etcd advertises client URL \(urlText) but does not listen on it", at: url.span)
       violation.help = "add the address to --listen-client-urls"
       violation.grade = isInUse ? nil : Self.unservedURL
       violation.cause = "address"
@@ -141,18 +179,19 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     }
 
     var violation = Violation(
-      "etcd advertises client URL \(text) but serves \(scheme) on that port", at: url.span)
+      "etcd advertises client URL \(urlText) but serves \(servedScheme) on that port", at: url.span)
     // Violations with the same cause are merged into one finding.
-    violation.cause = "\(isInUse) \(advertised) \(scheme)"
+    violation.cause = "\(isInUse) \(advertisedScheme) \(servedScheme)"
     if isInUse {
-      violation.help = "use \(advertised):// in --listen-client-urls to match the API servers"
+      violation.help = "use \(advertisedScheme):// in --listen-client-urls to match the API servers"
       return violation
     }
 
+    // No API server depends on the URL, so it is safe to change.
     violation.grade = Self.unservedURL
-    violation.help = "use \(scheme):// in --advertise-client-urls"
-    if let change = view.change(advertised, at: url.span, to: scheme) {
-      violation.setFix("change the scheme to \(scheme)://", safety: .safe, [change])
+    violation.help = "use \(servedScheme):// in --advertise-client-urls"
+    if let change = view.change(advertisedScheme, at: url.span, to: servedScheme) {
+      violation.setFix("change the scheme to \(servedScheme)://", safety: .safe, [change])
     }
     return violation
   }
@@ -160,19 +199,31 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
   /// Finds members whose command line has --listen-client-urls but no --advertise-client-urls.
   private func missingURLViolations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
-      // With a config file, etcd applies a default instead of failing.
-      guard let (flag, set) = invocation.flag("listen-client-urls"), flag.text?.isEmpty == false,
-        invocation.flag("advertise-client-urls") == nil, invocation.flag("config-file") == nil,
-        invocation.incompletenessReason == nil,
-        invocation.layers.allSatisfy({ view.cluster.flagSets[$0].isCommandLine })
+      guard let (listenFlag, flagSet) = invocation.flag("listen-client-urls"),
+        let listenURLs = listenFlag.text, !listenURLs.isEmpty
       else { return nil }
+      guard isKnownToLackAdvertiseClientURLs(invocation, in: view.cluster) else { return nil }
 
       var violation = Violation(
         "--listen-client-urls is set without --advertise-client-urls, so etcd will not start",
-        of: view.title(ofFlagSet: set), at: flag.valueSpan)
+        of: view.title(ofFlagSet: flagSet), at: listenFlag.valueSpan)
       violation.help = "add --advertise-client-urls with the member's own address"
       violation.failingInvocations = [invocation]
       return violation
     }
+  }
+
+  /// Returns whether the input proves that a member starts without advertised client URLs.
+  private func isKnownToLackAdvertiseClientURLs(_ invocation: Invocation, in cluster: Cluster)
+    -> Bool
+  {
+    guard invocation.flag("advertise-client-urls") == nil else { return false }
+
+    // With a config file, etcd applies a default instead of failing.
+    guard invocation.flag("config-file") == nil else { return false }
+
+    // An installer's config or a spec may list only some of the flags.
+    let isCommandLine = invocation.layers.allSatisfy { cluster.flagSets[$0].isCommandLine }
+    return isCommandLine && invocation.incompletenessReason == nil
   }
 }

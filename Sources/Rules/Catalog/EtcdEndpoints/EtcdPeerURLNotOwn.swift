@@ -24,6 +24,7 @@ struct EtcdPeerURLNotOwn: Rule {
       .good(members("https://10.0.0.1:2380")),
     ])
 
+  /// Returns an example spec with a VIP and three members, in which m1 has the peer URL `first`.
   private static func members(_ first: String) -> String {
     ExampleAddresses.behindVIP(etcd: [
       "etcd:", "  topology: stacked", "  members:",
@@ -36,63 +37,94 @@ struct EtcdPeerURLNotOwn: Rule {
   /// Reports members whose peer URL does not identify their machine: a loopback address, or a
   /// shared one such as the VIP.
   func violations(in view: ClusterView) -> [Violation] {
-    let cluster = view.cluster
-    return cluster.etcdClusters.flatMap { etcd in
-      etcd.members.compactMap { member -> Violation? in
-        guard let url = member.peerURLs.first else { return nil }
+    var violations: [Violation] = []
+    for etcd in view.cluster.etcdClusters {
+      for member in etcd.members {
+        guard let firstURL = member.peerURLs.first else { continue }
 
-        let roles = view.addressRoles
-        if member.peerURLs.allSatisfy({ roles[$0.value] == .loopback }) {
-          return loopbackViolation(url, of: member, in: etcd, view)
+        let isOnlyOnLoopback = member.peerURLs.allSatisfy { url in
+          view.addressRoles[url.value] == .loopback
         }
-        // A dedicated load balancer machine may also run a member, so only shared addresses count.
-        let role = roles[url.value]
-        guard case .shared = role, let (noun, related) = role.balancerOwner(in: cluster) else {
-          return nil
-        }
-
-        var violation = Violation(
-          "\(member.name)'s peer URL uses the \(noun) \(HostName.addressKey(url.value)), so its peers "
-            + "can reach the wrong machine", of: etcd.title, at: url.span)
-        violation.related = [related]
-        violation.help = help(member, cluster)
-        violation.subject = HostName.urlKey(url.value)
-        return violation
+        let violation =
+          isOnlyOnLoopback
+          ? loopbackViolation(firstURL, of: member, in: etcd, view)
+          : sharedAddressViolation(firstURL, of: member, in: etcd, view)
+        if let violation { violations.append(violation) }
       }
     }
+    return violations
+  }
+
+  /// Reports a peer URL whose address is a VIP or that of a managed load balancer.
+  private func sharedAddressViolation(
+    _ url: Located<String>, of member: Member, in etcd: EtcdCluster, _ view: ClusterView
+  ) -> Violation? {
+    // A dedicated load balancer machine may also run a member, so only shared addresses count.
+    let role = view.addressRoles[url.value]
+    guard case .shared = role, let owner = role.balancerOwner(in: view.cluster) else { return nil }
+
+    let address = HostName.addressKey(url.value)
+    var violation = Violation(
+      "\(member.name)'s peer URL uses the \(owner.noun) \(address), so its peers "
+        + "can reach the wrong machine", of: etcd.title, at: url.span)
+    violation.related = [owner.related]
+    violation.help = peerURLHelp(for: member, in: view.cluster)
+    violation.subject = HostName.urlKey(url.value)
+    return violation
   }
 
   /// Reports a member whose peer URLs are all on loopback.
   private func loopbackViolation(
     _ url: Located<String>, of member: Member, in etcd: EtcdCluster, _ view: ClusterView
   ) -> Violation? {
-    func isRoutable(_ url: Located<String>) -> Bool {
-      view.addressRoles[url.value] != .loopback
-        && IPAddress.parse(HostName.addressKey(url.value))?.isUnspecified != true
-    }
-
-    // An etcd that is entirely on loopback is a local test setup, so require a routable URL:
-    // another member's peer URL, or the only member's client URL. The only member of a running
-    // cluster, which has an ID, is reported regardless.
-    let isOnlyMember = etcd.members.count == 1
-    let otherURLs = isOnlyMember ? member.clientURLs : etcd.members.flatMap(\.peerURLs)
-    let isRunningAlone = isOnlyMember && member.id != nil
-    guard otherURLs.contains(where: isRoutable) || isRunningAlone else { return nil }
+    guard !isLocalTestSetup(etcd, loopbackMember: member, view) else { return nil }
 
     // Avoid a second finding: etcd-peer-url-client-port also reports loopback peer URLs.
     guard view.violations(of: EtcdPeerURLClientPort.self).isEmpty else { return nil }
 
+    let isOnlyMember = etcd.members.count == 1
+    let effect = isOnlyMember ? "no other member can join" : "its peers cannot connect to it"
     var violation = Violation(
-      "\(member.name)'s peer URL is a loopback address, so "
-        + (isOnlyMember ? "no other member can join" : "its peers cannot connect to it"),
-      of: etcd.title, at: url.span)
-    violation.help = (isOnlyMember ? "before adding members, " : "") + help(member, view.cluster)
-    violation.grade = isOnlyMember ? Self.singleMemberGrade : nil
+      "\(member.name)'s peer URL is a loopback address, so \(effect)", of: etcd.title, at: url.span)
     violation.subject = HostName.urlKey(url.value)
+
+    let help = peerURLHelp(for: member, in: view.cluster)
+    if isOnlyMember {
+      // A single member works on loopback, so the fault matters only once the cluster grows.
+      violation.grade = Self.singleMemberGrade
+      violation.help = "before adding members, \(help)"
+    } else {
+      violation.help = help
+    }
     return violation
   }
 
-  private func help(_ member: Member, _ cluster: Cluster) -> String {
+  /// Returns whether etcd appears to be meant for one machine only, where a loopback peer URL is
+  /// harmless.
+  private func isLocalTestSetup(_ etcd: EtcdCluster, loopbackMember: Member, _ view: ClusterView)
+    -> Bool
+  {
+    func isRoutable(_ url: Located<String>) -> Bool {
+      if view.addressRoles[url.value] == .loopback { return false }
+      let isWildcard = IPAddress.parse(HostName.addressKey(url.value))?.isUnspecified == true
+      return !isWildcard
+    }
+
+    guard etcd.members.count == 1 else {
+      let allPeerURLs = etcd.members.flatMap(\.peerURLs)
+      return !allPeerURLs.contains(where: isRoutable)
+    }
+
+    // A single member is in real use if it serves remote clients, or if it has an ID, which comes
+    // from a running cluster.
+    let isInRunningCluster = loopbackMember.id != nil
+    let servesRemoteClients = loopbackMember.clientURLs.contains(where: isRoutable)
+    return !isInRunningCluster && !servesRemoteClients
+  }
+
+  /// Returns the help for giving a member a peer URL with its machine's own address.
+  private func peerURLHelp(for member: Member, in cluster: Cluster) -> String {
+    // Talos derives the peer URL from the node's addresses, which can include the VIP.
     if cluster.formats.contains(.talos) {
       return "set cluster.etcd.advertisedSubnets so that it matches only the node's own address"
     }

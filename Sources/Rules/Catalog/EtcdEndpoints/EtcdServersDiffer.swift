@@ -34,34 +34,42 @@ struct EtcdServersDiffer: Rule {
 
   /// Reports the first API server whose --etcd-servers has other members than the first list.
   func violations(in view: ClusterView) -> [Violation] {
-    // A list without any member has a finding of its own.
-    let servers = view.serversWithStatedLists.filter {
-      !staysOnOwnNode($0, view.cluster) && !$0.servers.hasUnresolvedHost
-        && !endpointKeys($0, view).isEmpty
-    }
+    let servers = view.serversWithStatedLists.filter { hasComparableList($0, view) }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
 
-    let expected = endpointKeys(first, view)
-    guard let other = servers.first(where: { endpointKeys($0, view) != expected }),
-      let span = other.servers.span
+    let firstKeys = endpointKeys(first, view)
+    guard let other = servers.first(where: { endpointKeys($0, view) != firstKeys }),
+      let otherSpan = other.servers.span
     else { return [] }
 
-    let actual = endpointKeys(other, view)
+    let otherKeys = endpointKeys(other, view)
     var violation = Violation(
       "\(other.name) and \(first.name) list different etcd members: \(other.name) has "
-        + difference(of: actual, from: expected), at: span)
+        + describeDifference(of: otherKeys, from: firstKeys), at: otherSpan)
     violation.related = [.init("list on \(first.name)", at: firstSpan)]
     violation.help =
       "list every voting member in \(view.cluster.etcdEndpointsSetting) on every API server"
 
     // Rules share a subject for each list, so that one fault is reported only once.
-    let serverMissingMembers = actual.isSuperset(of: expected) ? first : other
+    let serverMissingMembers = otherKeys.isSuperset(of: firstKeys) ? first : other
     violation.subject = EtcdServersUnknownEndpoint.subject(of: serverMissingMembers)
     return [violation]
   }
 
-  /// Returns whether the list is expected to differ from the others, as kubeadm's local ones do.
-  private func staysOnOwnNode(_ server: APIServer, _ cluster: Cluster) -> Bool {
+  /// Returns whether an API server's list should have the same members as the other lists.
+  private func hasComparableList(_ server: APIServer, _ view: ClusterView) -> Bool {
+    // kubeadm lists only the local member by design, so its lists always differ.
+    if listsOnlyLocalEtcd(server, view.cluster) { return false }
+
+    // An unresolved hostname may reach any member.
+    if server.servers.hasUnresolvedHost { return false }
+
+    // A list without any member has a finding of its own.
+    return !endpointKeys(server, view).isEmpty
+  }
+
+  /// Returns whether an API server lists only loopback URLs, or only the member on its own node.
+  private func listsOnlyLocalEtcd(_ server: APIServer, _ cluster: Cluster) -> Bool {
     let endpoints = server.servers.endpoints
     if endpoints.allSatisfy({ $0.url?.isLoopback == true }) { return true }
 
@@ -72,10 +80,12 @@ struct EtcdServersDiffer: Rule {
   /// Returns a key for each endpoint: its member if known, or else its URL. Skips the endpoints
   /// that etcd-servers-unknown-endpoint reports.
   private func endpointKeys(_ server: APIServer, _ view: ClusterView) -> Set<String> {
-    let unknownSpans = EtcdServersUnknownEndpoint.endpoints(of: server, view).map(\.text.span)
+    let unknownEndpoints = EtcdServersUnknownEndpoint.unknownEndpoints(of: server, view)
+    let unknownSpans = unknownEndpoints.map(\.text.span)
 
     var keys: Set<String> = []
     for endpoint in server.servers.endpoints where !unknownSpans.contains(endpoint.text.span) {
+      // An endpoint with the wrong port has its own finding, and counts as its member here.
       let member = endpoint.member ?? EtcdServersPeerPort.member(meantBy: endpoint, view.cluster)
       if let member {
         keys.insert("member \(member)")
@@ -86,7 +96,8 @@ struct EtcdServersDiffer: Rule {
     return keys
   }
 
-  private func difference(of other: Set<String>, from expected: Set<String>) -> String {
+  /// Returns a phrase such as "1 fewer" or "1 missing and 2 extra" for two sets of endpoint keys.
+  private func describeDifference(of other: Set<String>, from expected: Set<String>) -> String {
     let missing = expected.subtracting(other).count
     let extra = other.subtracting(expected).count
     if extra == 0 { return "\(missing) fewer" }

@@ -84,38 +84,51 @@ struct EtcdServersIncomplete: Rule {
     let etcd = view.cluster.etcd
     guard etcd.isComplete else { return [] }
 
+    // An unresolved hostname may reach any member, so such lists are checked only by their length.
     let servers = view.serversWithStatedLists.filter { !$0.servers.hasUnresolvedHost }
     let votersByServer = servers.map { view.voters(listedBy: $0) }
+
     // If the membership is inferred from these lists, etcd-servers-differ reports differences.
-    if case .namedByEndpoints = etcd.membership, Set(votersByServer).count > 1 { return [] }
+    let listsDiffer = Set(votersByServer).count > 1
+    if case .namedByEndpoints = etcd.membership, listsDiffer { return [] }
 
     // If all lists together have no more members than etcd can lose, then losing those members
     // takes every API server down while etcd keeps its quorum.
     let areAllListsKnown =
       view.cluster.isControlPlaneComplete && servers.count == view.cluster.apiServers.count
-    let affectsAllServers = areAllListsKnown && Set(votersByServer.joined()).count <= etcd.tolerance
+    let votersInAnyList = Set(votersByServer.joined())
+    let affectsAllServers = areAllListsKnown && votersInAnyList.count <= etcd.tolerance
 
-    let lists = partialLists(of: servers, votersByServer: votersByServer, in: view.cluster)
-    let violations = lists.map { list in
-      if list.isLocalByDesign, !affectsAllServers { return localMemberViolation(list, view) }
-      return missingMembersViolation(list, affectsAllServers: affectsAllServers, view)
+    var violations: [Violation] = []
+    for list in partialLists(of: servers, votersByServer: votersByServer, in: view.cluster) {
+      if list.isLocalByDesign, !affectsAllServers {
+        violations.append(localMemberViolation(list, view))
+      } else {
+        violations.append(missingMembersViolation(list, affectsAllServers: affectsAllServers, view))
+      }
     }
     return violations + unmatchedListViolations(view)
   }
 
   /// Returns the lists that lack a voting member. A list that API servers share is returned once.
+  ///
+  /// - Parameter votersByServer: The indices of the voting members that each of `servers` lists.
   private func partialLists(
     of servers: [APIServer], votersByServer: [Set<Int>], in cluster: Cluster
   ) -> [PartialList] {
     // Members that never started, or no longer exist, should not be listed.
     let expectedCount = cluster.etcd.voters.count(where: \.canVote)
-    let lists = zip(servers, votersByServer).compactMap { server, listed -> PartialList? in
-      guard !listed.isEmpty, listed.count < expectedCount, let span = server.servers.span else {
-        return nil
-      }
-      return PartialList(
-        server: server, span: span, listed: listed,
-        isLocalByDesign: cluster.isLocalByDesign(server, listed: listed))
+
+    var lists: [PartialList] = []
+    for (server, listed) in zip(servers, votersByServer) {
+      // Other rules report a list that has no member at all.
+      let isPartial = !listed.isEmpty && listed.count < expectedCount
+      guard isPartial, let span = server.servers.span else { continue }
+
+      lists.append(
+        PartialList(
+          server: server, span: span, listed: listed,
+          isLocalByDesign: cluster.isLocalByDesign(server, listed: listed)))
     }
 
     // A shared list can be local for one API server and remote for the others. The remote case is
@@ -126,37 +139,46 @@ struct EtcdServersIncomplete: Rule {
   }
 
   /// Reports lists that are too short, even though their endpoints cannot be matched to members:
-  /// for example, two DNS names for three members known only by IP address. A single unmatched
-  /// endpoint is not reported, because it may be a load balancer.
+  /// for example, two DNS names for three members known only by IP address.
   private func unmatchedListViolations(_ view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    // The length of a list proves nothing unless the input states the number of members.
     guard cluster.etcd.basis == .stated else { return [] }
 
-    let voters = cluster.etcd.voters.count(where: \.canVote)
     // `commonAPIServer` has the shared flags if no API server is known individually.
     let servers = if let common = cluster.commonAPIServer { [common] } else { cluster.apiServers }
-    let unmatchedServers = servers.filter(\.servers.hasUnresolvedHost).uniqued(by: \.servers.span)
+    let unmatchedServers = servers.filter(\.servers.hasUnresolvedHost)
+    let oneServerPerList = unmatchedServers.uniqued(by: \.servers.span)
 
-    return unmatchedServers.compactMap { server in
-      let endpoints = server.servers.endpoints
-      let count = endpoints.map(\.text.value).uniqued.count
-      let mayBeLoadBalancer = endpoints.count(where: \.isUnresolved) <= 1
-      guard !mayBeLoadBalancer, count < voters, let span = server.servers.span else { return nil }
-
-      let missingCount = voters - count
-      var violation = Violation(
-        "only \(count) endpoints are listed for \(voters) etcd members, so the API server cannot "
-          + "fail over to the rest", of: view.title(of: server), at: span)
-      violation.label = "missing \(Words.counted(missingCount, "member"))"
-      violation.risk = Risk(extent: missingCount)
-      violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
-      violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
-      EtcdListFix(server: server, view: view).addPlaceholders(to: &violation, count: missingCount)
-      violation.grade = Self.partialListGrade
-      return violation
-    }
+    let voterCount = cluster.etcd.voters.count(where: \.canVote)
+    return oneServerPerList.compactMap { shortListViolation(of: $0, voterCount: voterCount, view) }
   }
 
+  /// Reports an API server that lists fewer distinct endpoints than etcd has voting members.
+  private func shortListViolation(of server: APIServer, voterCount: Int, _ view: ClusterView)
+    -> Violation?
+  {
+    // A single unresolved endpoint may be a load balancer in front of all members.
+    let endpoints = server.servers.endpoints
+    guard endpoints.count(where: \.isUnresolved) > 1 else { return nil }
+
+    let listedCount = Set(endpoints.map(\.text.value)).count
+    guard listedCount < voterCount, let span = server.servers.span else { return nil }
+
+    let missingCount = voterCount - listedCount
+    var violation = Violation(
+      "only \(listedCount) endpoints are listed for \(voterCount) etcd members, so the API server "
+        + "cannot fail over to the rest", of: view.title(of: server), at: span)
+    violation.label = "missing \(Words.counted(missingCount, "member"))"
+    violation.risk = Risk(extent: missingCount)
+    violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
+    violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
+    EtcdListFix(server: server, view: view).addPlaceholders(to: &violation, count: missingCount)
+    violation.grade = Self.partialListGrade
+    return violation
+  }
+
+  /// Reports a list that has only the local member, which is the usual setup for stacked etcd.
   private func localMemberViolation(_ list: PartialList, _ view: ClusterView) -> Violation {
     var violation = Violation(
       "only the local etcd member is listed, so the API server goes down with it",
@@ -175,7 +197,7 @@ struct EtcdServersIncomplete: Rule {
     let missing = etcd.members.indices.filter { index in
       etcd.members[index].isPresentVoter && !list.listed.contains(index)
     }
-    let unknownEndpoints = EtcdServersUnknownEndpoint.endpoints(of: server, view)
+    let unknownEndpoints = EtcdServersUnknownEndpoint.unknownEndpoints(of: server, view)
 
     let fault = describeList(
       listedCount: list.listed.count, missingCount: missing.count,
@@ -231,9 +253,10 @@ struct EtcdServersIncomplete: Rule {
     let members = view.cluster.etcd.members
     let server = list.server
     let names = missing.compactMap { view.cluster.statedName(of: members[$0]) }
+
     // If an endpoint was paired with its member by position, any member may be the missing one.
-    let areNamesKnown =
-      names.count == missing.count && !list.listed.contains { members[$0].hasGuessedURL }
+    let hasGuessedMatch = list.listed.contains { members[$0].hasGuessedURL }
+    let areNamesKnown = names.count == missing.count && !hasGuessedMatch
 
     let missingText =
       areNamesKnown ? names.joined(separator: ", ") : Words.counted(missing.count, "member")
@@ -244,13 +267,25 @@ struct EtcdServersIncomplete: Rule {
     violation.help = "add \(additions) to \(view.endpointsSetting(of: server))"
     EtcdListFix(server: server, view: view).add(to: &violation, missing: missing, names: additions)
 
-    // A host name that matches no machine is either a typo or a DNS alias.
+    addStrayNameAdvice(to: &violation, for: server, missingNames: names, view)
+  }
+
+  /// Adds advice for the hostnames in a list that match no machine, if there are any. Each is either
+  /// a typo of one of `missingNames`, the members that the list lacks, or a DNS alias.
+  private func addStrayNameAdvice(
+    to violation: inout Violation, for server: APIServer, missingNames: [String],
+    _ view: ClusterView
+  ) {
     let strayNames = server.servers.strayNames
     guard !strayNames.isEmpty else { return }
+
     violation.notes.append(StrayNames.note(strayNames, owner: "member"))
     violation.fixRisk = "a replaced name may be a DNS alias of a member"
-    if violation.fix == nil, let help = StrayNames.replacements(of: strayNames, by: names) {
-      violation.help = "\(help) in \(view.endpointsSetting(of: server))"
+
+    // If there is a fix, the help already describes it.
+    guard violation.fix == nil else { return }
+    if let replacements = StrayNames.replacements(of: strayNames, by: missingNames) {
+      violation.help = "\(replacements) in \(view.endpointsSetting(of: server))"
     }
   }
 }

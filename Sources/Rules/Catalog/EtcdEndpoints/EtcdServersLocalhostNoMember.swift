@@ -27,12 +27,14 @@ struct EtcdServersLocalhostNoMember: Rule {
 
   /// Returns one violation for all loopback endpoints on which the local member does not listen.
   private func notListeningViolation(in view: ClusterView) -> Violation? {
-    let violations = view.cluster.apiServers.flatMap { server in
-      server.servers.endpoints.compactMap { endpoint -> Violation? in
-        guard endpoint.url?.isLoopback == true,
-          view.answer(to: endpoint) == .nobody
-        else { return nil }
-        return violation(endpoint, server, reason: "the local member does not listen there", view)
+    let reason = "the local member does not listen there"
+    var violations: [Violation] = []
+    for server in view.cluster.apiServers {
+      for endpoint in server.servers.endpoints where endpoint.url?.isLoopback == true {
+        let isNothingListening = view.answer(to: endpoint) == .nobody
+        if isNothingListening {
+          violations.append(unreachableViolation(endpoint, of: server, reason: reason, view))
+        }
       }
     }
     guard var merged = violations.first else { return nil }
@@ -47,39 +49,53 @@ struct EtcdServersLocalhostNoMember: Rule {
   /// Reports the loopback endpoints of API servers on nodes that run no etcd member.
   private func noLocalMemberViolations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    // An external member is on no control-plane node, however many members there are.
-    let isExternal = cluster.stated.specStatesExternalEtcd && cluster.etcd.members.isEmpty
-    guard !view.serversWithStatedLists.isEmpty, cluster.etcd.isComplete || isExternal,
-      cluster.etcd.members.allSatisfy({ $0.node != nil })
-    else { return [] }
+    guard !view.serversWithStatedLists.isEmpty else { return [] }
 
-    // If the member list is inferred, require that the same URL reaches a member on another node.
+    // To rule out a local member, the node of every member must be known. If a spec declares
+    // external etcd without listing members, none of them is on a control-plane node.
+    let isExternal = cluster.stated.specStatesExternalEtcd && cluster.etcd.members.isEmpty
+    let areAllMembersPlaced =
+      cluster.etcd.isComplete && cluster.etcd.members.allSatisfy { $0.node != nil }
+    guard isExternal || areAllMembersPlaced else { return [] }
+
     let isPlacementStated = cluster.etcd.basis == .stated || isExternal
-    let memberEndpoints = cluster.apiServers.flatMap(\.servers.endpoints).filter {
-      $0.member != nil
-    }
-    let urlsReachingMembers = Set(memberEndpoints.map(\.text.value))
+    let allEndpoints = cluster.apiServers.flatMap(\.servers.endpoints)
+    let urlsReachingMembers = Set(allEndpoints.filter { $0.member != nil }.map(\.text.value))
     let etcdNodes = Set(cluster.etcd.members.compactMap(\.node))
 
-    return view.serversWithStatedLists.flatMap { server -> [Violation] in
-      guard let node = server.node, !etcdNodes.contains(node) else { return [] }
-      return server.servers.endpoints.compactMap { endpoint in
-        guard endpoint.member == nil, !endpoint.isUnresolved, endpoint.url?.isLoopback == true,
-          isPlacementStated || urlsReachingMembers.contains(endpoint.text.value)
-        else { return nil }
-        return violation(endpoint, server, reason: "no member runs on that node", view)
+    let reason = "no member runs on that node"
+    var violations: [Violation] = []
+    for server in view.serversWithStatedLists {
+      guard let node = server.node, !etcdNodes.contains(node) else { continue }
+
+      for endpoint in server.servers.endpoints where isUnmatchedLoopback(endpoint) {
+        // If the member list is inferred, the same URL must reach a member on another node.
+        guard isPlacementStated || urlsReachingMembers.contains(endpoint.text.value) else {
+          continue
+        }
+        violations.append(unreachableViolation(endpoint, of: server, reason: reason, view))
       }
-    }.uniqued(by: \.span)
+    }
+
+    // API servers can share a list, whose endpoints are reported once.
+    return violations.uniqued(by: \.span)
   }
 
-  private func violation(
-    _ endpoint: EtcdEndpoint, _ server: APIServer, reason: String, _ view: ClusterView
+  /// Returns whether an endpoint is on loopback, and is neither a member nor a possible proxy.
+  private func isUnmatchedLoopback(_ endpoint: EtcdEndpoint) -> Bool {
+    endpoint.member == nil && !endpoint.isUnresolved && endpoint.url?.isLoopback == true
+  }
+
+  /// Reports an endpoint that `server` cannot reach. `reason` is the clause that ends the message.
+  private func unreachableViolation(
+    _ endpoint: EtcdEndpoint, of server: APIServer, reason: String, _ view: ClusterView
   ) -> Violation {
     let etcd = view.cluster.etcd
     var violation = Violation(
       "\(Component.apiServer.program) on \(server.name) cannot reach etcd at "
         + "\(endpoint.text.value): \(reason)", at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
+    // Without members, the evidence is the spec's statement that etcd is external.
     violation.basis = etcd.members.isEmpty ? .stated : etcd.basis
     violation.help = "list the members' client URLs in \(view.endpointsSetting(of: server))"
     violation.failingInvocations = view.invocationsWithoutEtcd([server])

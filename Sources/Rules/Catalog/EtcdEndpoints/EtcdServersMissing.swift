@@ -21,10 +21,12 @@ struct EtcdServersMissing: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.apiServers.compactMap { server in
       guard server.servers.source == .missing else { return nil }
+
+      // A missing flag has no location, so fall back to the command, and then to the cluster.
+      let span = server.servers.span ?? server.invocation.anchor ?? view.cluster.anchor
       var violation = Violation(
         "--etcd-servers is not set, so the API server will not start",
-        of: Component.apiServer.program,
-        at: server.servers.span ?? server.invocation.anchor ?? view.cluster.anchor)
+        of: Component.apiServer.program, at: span)
       violation.help = "list the client URLs of the etcd members in --etcd-servers"
       return violation
     }

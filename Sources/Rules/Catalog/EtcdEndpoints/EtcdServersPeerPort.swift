@@ -27,99 +27,124 @@ struct EtcdServersPeerPort: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.serversWithStatedLists.flatMap { server in
-      server.servers.endpoints.compactMap { endpoint -> Violation? in
-        guard let url = endpoint.url else { return nil }
+    var violations: [Violation] = []
+    for server in view.serversWithStatedLists {
+      for endpoint in server.servers.endpoints {
+        guard let url = endpoint.url else { continue }
 
         let reachesClientPort = endpoint.member != nil && url.port == StandardPort.etcd
-        if reachesClientPort { return nil }
+        if reachesClientPort { continue }
 
         // Another rule reports a URL without a port.
-        let hasPort = endpoint.text.value.hasSubstring(":\(url.port)")
-        guard hasPort, Self.isPeerPort(url, view.cluster) else { return nil }
-        return violation(endpoint, url, server, view)
+        let hasExplicitPort = endpoint.text.value.hasSubstring(":\(url.port)")
+        if hasExplicitPort, Self.hasNonClientPort(url, in: view.cluster) {
+          violations.append(wrongPortViolation(endpoint, url: url, of: server, view))
+        }
       }
     }
+    return violations
   }
 
   /// Returns whether a URL has a port that serves no clients: a member's peer port, the standard
   /// peer port, or a port that the member is not known to listen on.
-  static func isPeerPort(_ url: EndpointURL, _ cluster: Cluster) -> Bool {
-    func isURL(in texts: [Located<String>]) -> Bool {
-      texts.contains { text in
-        guard let other = EndpointURL.parse(text.value) else { return false }
-        return other.host == url.host && other.port == url.port
+  static func hasNonClientPort(_ url: EndpointURL, in cluster: Cluster) -> Bool {
+    let members = cluster.etcd.members
+
+    /// Returns whether one of `memberURLs` has the host and port of `url`.
+    func matchesAny(of memberURLs: [Located<String>]) -> Bool {
+      memberURLs.contains { text in
+        guard let memberURL = EndpointURL.parse(text.value) else { return false }
+        return memberURL.host == url.host && memberURL.port == url.port
       }
     }
 
     // A stated client URL serves clients, whatever its port.
-    let members = cluster.etcd.members
-    if case .stated = cluster.etcd.membership, members.contains(where: { isURL(in: $0.clientURLs) })
-    {
-      return false
+    if case .stated = cluster.etcd.membership {
+      let isClientURL = members.contains { matchesAny(of: $0.clientURLs) }
+      if isClientURL { return false }
     }
 
     if url.port == StandardPort.etcdPeer { return true }
-    if members.contains(where: { isURL(in: $0.peerURLs) }) { return true }
+
+    let isPeerURL = members.contains { matchesAny(of: $0.peerURLs) }
+    if isPeerURL { return true }
+
+    let hostServesOtherPort = members.contains { $0.listensOnOtherPort(than: url) }
+    guard hostServesOtherPort else { return false }
 
     // Several members can share a host, so another one may serve this port.
-    let hostServesOtherPort = members.contains { $0.listensOnOtherPort(than: url) }
-    return hostServesOtherPort && !members.contains { isURL(in: $0.clientURLs + $0.listenURLs) }
+    let isServedByAnyMember = members.contains { matchesAny(of: $0.clientURLs + $0.listenURLs) }
+    return !isServedByAnyMember
   }
 
-  /// Returns the index of the member that an endpoint with a peer port was meant to reach.
+  /// Returns the index of the member that an endpoint with a wrong port was meant to reach, which is
+  /// the first member on the endpoint's host. Returns `nil` if the port is not wrong.
   static func member(meantBy endpoint: EtcdEndpoint, _ cluster: Cluster) -> Int? {
-    guard let url = endpoint.url, isPeerPort(url, cluster) else { return nil }
+    guard let url = endpoint.url, hasNonClientPort(url, in: cluster) else { return nil }
+
     return cluster.etcd.members.firstIndex { member in
       let memberURLs = member.clientURLs + member.peerURLs
-      if memberURLs.contains(where: { EndpointURL.parse($0.value)?.host == url.host }) {
-        return true
-      }
+      let hasURLOnHost = memberURLs.contains { EndpointURL.parse($0.value)?.host == url.host }
+      if hasURLOnHost { return true }
 
+      // The host may also be the member's name, or a name or address of its node.
       let nodeHosts = member.node.map { cluster.nodes[$0].hosts } ?? []
       return HostTable([member.name] + nodeHosts).contains(url.host)
     }
   }
 
-  /// Returns the violation for an endpoint that has the peer port, or another wrong port such as 2397.
-  private func violation(
-    _ endpoint: EtcdEndpoint, _ url: EndpointURL, _ server: APIServer, _ view: ClusterView
+  /// Reports an endpoint that has the peer port, or another wrong port such as 2397.
+  ///
+  /// - Parameter url: The parsed form of `endpoint`.
+  private func wrongPortViolation(
+    _ endpoint: EtcdEndpoint, url: EndpointURL, of server: APIServer, _ view: ClusterView
   ) -> Violation {
-    let port = clientPort(url.host, view.cluster)
+    let clientPort = clientPort(onHost: url.host, in: view.cluster)
     let isMistypedPort =
       url.port != StandardPort.etcdPeer
       && view.cluster.etcd.members.contains { $0.listensOnOtherPort(than: url) }
-    var violation = Violation(
-      "port \(url.port) "
-        + (isMistypedPort
-          ? "is not the client port of this etcd member"
-          : "is etcd's peer port, not its client port"),
-      of: view.title(of: server), at: endpoint.text.span)
+
+    let message =
+      isMistypedPort
+      ? "port \(url.port) is not the client port of this etcd member"
+      : "port \(url.port) is etcd's peer port, not its client port"
+    var violation = Violation(message, of: view.title(of: server), at: endpoint.text.span)
     violation.label = isMistypedPort ? "wrong port" : "peer port"
 
-    // If all other members use the endpoint's port, this member's own port is the likelier typo.
-    let others = view.cluster.etcd.members.filter { !$0.listensOnOtherPort(than: url) }
-    let othersUseListedPort = others.allSatisfy { member in
-      member.clientURLs.contains { EndpointURL.parse($0.value)?.port == url.port }
-    }
-    if isMistypedPort, others.count > 1, othersUseListedPort {
+    // If all other members use the endpoint's port, this member's own port is the likelier typo, so
+    // the endpoint gets no fix.
+    if isMistypedPort, allOtherMembersUsePort(of: url, in: view.cluster.etcd) {
       violation.help =
-        "check whether the member's port \(port) is a typo; the other members use \(url.port)"
+        "check whether the member's port \(clientPort) is a typo; the other members use \(url.port)"
       return violation
     }
 
-    violation.help = "use client port \(port) in \(view.endpointsSetting(of: server))"
-    if let span = span(ofPort: url.port, in: endpoint.text) {
+    violation.help = "use client port \(clientPort) in \(view.endpointsSetting(of: server))"
+    if let portSpan = span(ofPort: url.port, in: endpoint.text) {
       violation.setFix(
-        "change the port to \(port)", safety: .safe, [.replaceText(span, ":\(port)")])
+        "change the port to \(clientPort)", safety: .safe,
+        [.replaceText(portSpan, ":\(clientPort)")])
     }
     return violation
+  }
+
+  /// Returns whether all members serve clients on the port of `url`, apart from the member that the
+  /// URL fails to reach. It takes at least two such members to outweigh that one.
+  private func allOtherMembersUsePort(of url: EndpointURL, in etcd: EtcdCluster) -> Bool {
+    let otherMembers = etcd.members.filter { !$0.listensOnOtherPort(than: url) }
+    guard otherMembers.count > 1 else { return false }
+
+    return otherMembers.allSatisfy { member in
+      member.clientURLs.contains { EndpointURL.parse($0.value)?.port == url.port }
+    }
   }
 
   /// Returns the location of `:port` in a URL, or `nil` if the file does not have the URL verbatim.
   private func span(ofPort port: Int, in url: Located<String>) -> Span? {
     let text = url.value
     let portText = ":\(port)"
+
+    // Offsets in the value apply to the file only if no escape or variable changed its length.
     let isVerbatim = url.span.range.count == text.utf8.count
     guard isVerbatim, let portRange = text.ranges(of: portText).last else { return nil }
 
@@ -129,9 +154,13 @@ struct EtcdServersPeerPort: Rule {
   }
 
   /// Returns the client port of the member on `host`, or the standard one if it is unknown.
-  private func clientPort(_ host: String, _ cluster: Cluster) -> Int {
-    let urls = cluster.etcd.members.flatMap(\.clientURLs).compactMap { EndpointURL.parse($0.value) }
-    return urls.first { $0.host == host && $0.port != StandardPort.etcdPeer }?.port
-      ?? StandardPort.etcd
+  private func clientPort(onHost host: String, in cluster: Cluster) -> Int {
+    for clientURL in cluster.etcd.members.flatMap(\.clientURLs) {
+      guard let url = EndpointURL.parse(clientURL.value), url.host == host else { continue }
+
+      // A client URL that was inferred from a wrong endpoint can itself have the peer port.
+      if url.port != StandardPort.etcdPeer { return url.port }
+    }
+    return StandardPort.etcd
   }
 }

@@ -30,84 +30,106 @@ struct EtcdServersSchemeMismatch: Rule {
       .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
-  /// An endpoint with the wrong scheme, and the correct scheme if it is known.
-  private typealias Mismatch = (endpoint: EtcdEndpoint, expected: String?)
+  /// An endpoint with the wrong scheme.
+  private struct Mismatch {
+    let endpoint: EtcdEndpoint
+    /// The scheme that the member serves, or `nil` if the only evidence is that the list mixes
+    /// schemes.
+    let servedScheme: String?
+  }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.serversWithStatedLists.compactMap { server in
-      hasKubeadmTLSFiles(server, view.cluster)
-        ? kubeadmViolation(server, view)
-        : violation(mismatchedEndpoints(server, view), server, view)
-    }.uniqued(by: \.span)
+    let violations = view.serversWithStatedLists.compactMap { server in
+      // With TLS files, kubeadm requires https, whatever the members serve.
+      if hasKubeadmTLSFiles(server, view.cluster) { return kubeadmViolation(server, view) }
+      return violation(for: mismatches(of: server, view), of: server, view)
+    }
+
+    // API servers can share a list, which is reported once.
+    return violations.uniqued(by: \.span)
   }
 
   /// Reports `http` endpoints in a kubeadm config that also sets TLS files, which kubeadm rejects.
   private func kubeadmViolation(_ server: APIServer, _ view: ClusterView) -> Violation? {
-    let plain = server.servers.endpoints.filter { $0.url?.scheme == "http" }
-    guard let first = plain.first else { return nil }
+    let httpEndpoints = server.servers.endpoints.filter { $0.url?.scheme == "http" }
+    guard let first = httpEndpoints.first else { return nil }
 
     var violation = Violation(
       "\(first.text.value) uses http but TLS files are set, so kubeadm rejects the config",
       of: view.title(of: server), at: first.text.span)
-    violation.related = plain.dropFirst().map { .init("also uses http", at: $0.text.span) }
+    violation.related = httpEndpoints.dropFirst().map { .init("also uses http", at: $0.text.span) }
     violation.help = "use https://, or remove caFile, certFile and keyFile"
     return violation
   }
 
   /// Returns the endpoints with the wrong scheme, each with the correct one if it is known.
-  private func mismatchedEndpoints(
-    _ server: APIServer, _ view: ClusterView
-  ) -> [Mismatch] {
-    let endpoints = server.servers.endpoints.compactMap {
-      endpoint -> (endpoint: EtcdEndpoint, url: EndpointURL)? in
-      guard let url = endpoint.url, Self.hasKnownScheme(url) else { return nil }
-      return (endpoint, url)
-    }
+  private func mismatches(of server: APIServer, _ view: ClusterView) -> [Mismatch] {
+    let endpoints = server.servers.endpoints
 
-    let confirmed = endpoints.compactMap { endpoint, url -> Mismatch? in
-      guard let expected = correctScheme(of: endpoint, url, view) else { return nil }
-      return (endpoint, expected)
+    var confirmedMismatches: [Mismatch] = []
+    for endpoint in endpoints {
+      guard let url = endpoint.url, Self.hasKnownScheme(url) else { continue }
+      if let servedScheme = correctScheme(of: endpoint, url: url, view) {
+        confirmedMismatches.append(Mismatch(endpoint: endpoint, servedScheme: servedScheme))
+      }
     }
-    if !confirmed.isEmpty { return confirmed }
+    if !confirmedMismatches.isEmpty { return confirmedMismatches }
 
-    // Only one scheme can work in a list that has both. Assume that http is the wrong one.
-    let httpEndpoints = endpoints.filter { $0.url.scheme == "http" }.map(\.endpoint)
-    let hasHTTPSEndpoint = httpEndpoints.count < endpoints.count
+    // Only one scheme can work in a list that has both. Assume that http is the wrong one, unless
+    // the member is known to serve it.
+    let hasHTTPSEndpoint = endpoints.contains { $0.url?.scheme == "https" }
     guard hasHTTPSEndpoint else { return [] }
-    return httpEndpoints.filter { view.answer(to: $0) != .served }.map {
-      (endpoint: $0, expected: nil)
+
+    let suspectEndpoints = endpoints.filter { endpoint in
+      endpoint.url?.scheme == "http" && view.answer(to: endpoint) != .served
     }
+    return suspectEndpoints.map { Mismatch(endpoint: $0, servedScheme: nil) }
   }
 
   /// Returns whether a kubeadm config sets TLS files for its external etcd endpoints.
+  ///
+  /// The endpoints and files must come from the fields of `etcd.external`, such as `caFile`, because
+  /// kubeadm's validation of etcd ignores `extraArgs`.
   private func hasKubeadmTLSFiles(_ server: APIServer, _ cluster: Cluster) -> Bool {
-    // The endpoints and files must come from the fields of `etcd.external`, such as `caFile`, and
-    // not from `extraArgs`. Those fields are read as the flags that kubeadm generates.
-    guard server.servers.source == .list else { return false }
-    return ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].contains { name in
-      guard let (flag, set) = server.invocation.flag(name), flag.text != "" else { return false }
-      let flagSet = cluster.flagSets[set]
-      guard case .namedFields = flagSet.style else { return false }
-      return flagSet.format == .kubeadm
+    let areEndpointsFromListField = server.servers.source == .list
+    guard areEndpointsFromListField else { return false }
+
+    // The fields are read as the flags that kubeadm generates from them.
+    for flagName in ["etcd-cafile", "etcd-certfile", "etcd-keyfile"] {
+      guard let (flag, setIndex) = server.invocation.flag(flagName), flag.text != "" else {
+        continue
+      }
+      let flagSet = cluster.flagSets[setIndex]
+      if case .namedFields = flagSet.style, flagSet.format == .kubeadm { return true }
     }
+    return false
   }
 
-  /// Returns the scheme that the member serves, if the endpoint uses a different one. Its listen
-  /// URLs take precedence over its advertised URLs; a wrong advertised scheme is reported by
-  /// another rule.
+  /// Returns the scheme that the member serves if the endpoint uses a different one, or else `nil`.
+  ///
+  /// - Parameter url: The parsed form of `endpoint`.
   private func correctScheme(
-    of endpoint: EtcdEndpoint, _ url: EndpointURL, _ view: ClusterView
+    of endpoint: EtcdEndpoint, url: EndpointURL, _ view: ClusterView
   ) -> String? {
-    guard let member = endpoint.member.map({ view.cluster.etcd.members[$0] }) else { return nil }
+    guard let memberIndex = endpoint.member else { return nil }
+    let member = view.cluster.etcd.members[memberIndex]
 
-    let advertised = advertisedScheme(of: member, at: url)
+    // If the endpoint has the scheme that the member advertises, any fault is the member's, and
+    // etcd-advertise-client-urls-missing reports it.
+    let advertisedScheme = advertisedScheme(of: member, at: url)
+    if advertisedScheme == url.scheme { return nil }
+
     switch view.answer(to: endpoint) {
-    case .served, .nobody: return nil
-    case .scheme(let scheme): return advertised == url.scheme ? nil : scheme
+    case .served, .nobody:
+      // The endpoint works, or fails for a reason other than its scheme.
+      return nil
+    case .scheme(let servedScheme):
+      return servedScheme
     case .unknown:
-      // If the members are inferred from endpoint lists, no list is more reliable than another.
+      // The listen URLs are inconclusive, so rely on the advertised URL. That takes a stated member
+      // list, because an inferred one only repeats the endpoints.
       guard case .stated = view.cluster.etcd.membership else { return nil }
-      return advertised == url.scheme ? nil : advertised
+      return advertisedScheme
     }
   }
 
@@ -125,45 +147,66 @@ struct EtcdServersSchemeMismatch: Rule {
     url.scheme == "http" || url.scheme == "https"
   }
 
-  /// Returns one violation, with one fix, for all wrong endpoints in a list.
-  private func violation(
-    _ mismatchedEndpoints: [Mismatch], _ server: APIServer,
-    _ view: ClusterView
-  ) -> Violation? {
-    guard let (endpoint, expected) = mismatchedEndpoints.first else { return nil }
+  /// Returns one violation, with one fix, for all wrong endpoints in a list. The message describes
+  /// the first one.
+  private func violation(for mismatches: [Mismatch], of server: APIServer, _ view: ClusterView)
+    -> Violation?
+  {
+    guard let first = mismatches.first else { return nil }
+    let endpoint = first.endpoint
+    let member = endpoint.member.map { view.cluster.etcd.members[$0] }
+    let memberName = member?.name ?? "the member"
 
-    let text = endpoint.text.value
-    let actual = endpoint.url?.scheme ?? ""
-    let name = endpoint.member.map { view.cluster.etcd.members[$0].name } ?? "the member"
-    var violation = Violation(
-      expected.map { "\(text) uses \(actual), but \(name) serves \($0)" }
-        ?? "\(text) uses http but other etcd endpoints use https, and only one scheme can work",
-      of: view.title(of: server), at: endpoint.text.span)
+    let urlText = endpoint.text.value
+    let message =
+      if let servedScheme = first.servedScheme {
+        "\(urlText) uses \(endpoint.url?.scheme ?? ""), but \(memberName) serves \(servedScheme)"
+      } else {
+        "\(urlText) uses http but other etcd endpoints use https, and only one scheme can work"
+      }
+    var violation = Violation(message, of: view.title(of: server), at: endpoint.text.span)
 
     // Show the member's client URL as evidence, if it has the correct scheme.
-    if let member = endpoint.member, expected != nil,
-      let url = view.cluster.etcd.members[member].clientURLs.first,
-      EndpointURL.parse(url.value)?.scheme == expected
+    if let servedScheme = first.servedScheme, let clientURL = member?.clientURLs.first,
+      EndpointURL.parse(clientURL.value)?.scheme == servedScheme
     {
-      violation.related = [.init("\(name)'s client URL", at: url.span)]
+      violation.related = [.init("\(memberName)'s client URL", at: clientURL.span)]
     }
-    violation.related += mismatchedEndpoints.dropFirst().map {
-      .init("also has the wrong scheme", at: $0.endpoint.text.span)
+    violation.related += mismatches.dropFirst().map { mismatch in
+      .init("also has the wrong scheme", at: mismatch.endpoint.text.span)
     }
     violation.failingInvocations = view.invocationsWithoutEtcd([server])
-    violation.help = "use \(expected ?? "https"):// in \(view.endpointsSetting(of: server))"
 
-    if expected != "http", lacksCAFile(server.invocation, view) {
-      // Switching to https without the TLS files would fail too, so offer no fix.
-      violation.help =
-        "use https://, and set --etcd-cafile, --etcd-certfile and --etcd-keyfile"
-    } else if expected == "http", server.invocation.flag("etcd-certfile") != nil {
-      // The API server has a client certificate, so the member may be the side to change.
-      violation.help = "configure \(name) to serve https, or use http:// in this endpoint"
-    } else if let expected, let changes = changes(correcting: mismatchedEndpoints, view) {
-      violation.setFix("change the scheme to \(expected)://", safety: .safe, changes)
-    }
+    addAdvice(to: &violation, for: mismatches, of: server, memberName: memberName, view)
     return violation
+  }
+
+  /// Adds the help, and a fix if changing the schemes is enough to make the endpoints work.
+  ///
+  /// - Parameter memberName: The member that the first of `mismatches` refers to.
+  private func addAdvice(
+    to violation: inout Violation, for mismatches: [Mismatch], of server: APIServer,
+    memberName: String, _ view: ClusterView
+  ) {
+    let targetScheme = mismatches.first?.servedScheme ?? "https"
+    let switchesToTLS = targetScheme != "http"
+
+    // Switching to https without the TLS files would fail too, so offer no fix.
+    if switchesToTLS, lacksCAFile(server.invocation, view) {
+      violation.help = "use https://, and set --etcd-cafile, --etcd-certfile and --etcd-keyfile"
+      return
+    }
+
+    // If the API server has a client certificate, the member may be the side to change.
+    if !switchesToTLS, server.invocation.flag("etcd-certfile") != nil {
+      violation.help = "configure \(memberName) to serve https, or use http:// in this endpoint"
+      return
+    }
+
+    violation.help = "use \(targetScheme):// in \(view.endpointsSetting(of: server))"
+    if let changes = changes(correcting: mismatches, view) {
+      violation.setFix("change the scheme to \(targetScheme)://", safety: .safe, changes)
+    }
   }
 
   /// Returns whether the API server's whole command line is known and has no --etcd-cafile.
@@ -175,9 +218,10 @@ struct EtcdServersSchemeMismatch: Rule {
   /// Returns a change for each wrong scheme, or `nil` if one of them cannot be corrected.
   private func changes(correcting mismatches: [Mismatch], _ view: ClusterView) -> [Change]? {
     var changes: [Change] = []
-    for (endpoint, expected) in mismatches {
-      guard let expected, let actual = endpoint.url?.scheme,
-        let change = view.change(actual, at: endpoint.text.span, to: expected)
+    for mismatch in mismatches {
+      let endpoint = mismatch.endpoint
+      guard let servedScheme = mismatch.servedScheme, let wrongScheme = endpoint.url?.scheme,
+        let change = view.change(wrongScheme, at: endpoint.text.span, to: servedScheme)
       else { return nil }
       changes.append(change)
     }

@@ -31,101 +31,165 @@ struct EtcdServersUnknownEndpoint: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard case .stated(let membersSpan) = view.cluster.etcd.membership else { return [] }
 
-    let unknown = view.serversWithStatedLists.flatMap { server in
-      Self.endpoints(of: server, view).map { (server: server, endpoint: $0) }
+    var violations: [Violation] = []
+    var reportedSpans: Set<Span> = []
+    for server in view.serversWithStatedLists {
+      for endpoint in Self.unknownEndpoints(of: server, view) {
+        // API servers can share a list, whose endpoints are reported once.
+        guard reportedSpans.insert(endpoint.text.span).inserted else { continue }
+        violations.append(violation(for: endpoint, of: server, membersSpan: membersSpan, view))
+      }
     }
-    // API servers can share a list, whose endpoints are reported once.
-    return unknown.uniqued(by: \.endpoint.text.span).map { server, endpoint in
-      violation(endpoint, server, membersSpan: membersSpan, view)
-    } + surplusViolations(membersSpan: membersSpan, view)
+    return violations + surplusViolations(membersSpan: membersSpan, view)
   }
 
-  /// Reports the lists that have more hosts than etcd has members, if no address shows which is wrong.
+  /// Reports the lists that have more hosts than etcd has members. At least one of those hosts is
+  /// not a member, even if the input does not show which.
+  ///
+  /// - Parameter membersSpan: The location that defines the etcd members.
   private func surplusViolations(membersSpan: Span, _ view: ClusterView) -> [Violation] {
     let memberCount = view.cluster.etcd.members.count
-    return view.cluster.apiServers.compactMap { server -> Violation? in
-      let endpoints = server.servers.endpoints.filter { $0.doubt != .loadBalancer }
-      let hosts = Set(endpoints.compactMap(\.url).filter { !$0.isLoopback }.map(\.host))
-      guard hosts.count > memberCount, memberCount > 0, !view.cluster.membersHaveAddresses,
-        Self.endpoints(of: server, view).isEmpty, let span = server.servers.span
-      else { return nil }
+    guard memberCount > 0 else { return [] }
+
+    // If the members' addresses are known, each wrong endpoint is reported individually.
+    if view.cluster.membersHaveAddresses { return [] }
+
+    var violations: [Violation] = []
+    for server in view.cluster.apiServers {
+      let hostCount = possibleMemberHosts(listedBy: server).count
+      guard hostCount > memberCount, let span = server.servers.span else { continue }
+
+      // An endpoint that is already reported as unknown explains the surplus.
+      guard Self.unknownEndpoints(of: server, view).isEmpty else { continue }
 
       var violation = Violation(
-        "\(view.endpointsSetting(of: server)) lists \(hosts.count) hosts for "
+        "\(view.endpointsSetting(of: server)) lists \(hostCount) hosts for "
           + Words.counted(memberCount, "etcd member"), of: view.title(of: server), at: span)
       violation.related = [.init("etcd members defined here", at: membersSpan)]
       violation.help = "list one endpoint for each member, or correct the number of members"
-      return violation
-    }.uniqued(by: \.span)
+      violations.append(violation)
+    }
+
+    // API servers can share a list, which is reported once.
+    return violations.uniqued(by: \.span)
   }
 
-  /// Returns the subject that all findings on an API server's endpoint list share.
+  /// Returns the hosts in an API server's list that should each be a different member. A load
+  /// balancer or a loopback address is excluded, because it may lead to a member that is also listed.
+  private func possibleMemberHosts(listedBy server: APIServer) -> Set<String> {
+    var hosts: Set<String> = []
+    for endpoint in server.servers.endpoints where endpoint.doubt != .loadBalancer {
+      if let url = endpoint.url, !url.isLoopback { hosts.insert(url.host) }
+    }
+    return hosts
+  }
+
+  /// Returns the subject that all findings on an API server's endpoint list share, so that one rule
+  /// can supersede another.
   static func subject(of server: APIServer) -> String {
-    if case .flag(let set) = server.servers.source {
-      return FlagKind.subject(flagSet: set, name: "etcd-servers")
+    if case .flag(let flagSet) = server.servers.source {
+      return FlagKind.subject(flagSet: flagSet, name: "etcd-servers")
     }
-    return "etcd endpoints \(server.servers.span?.start ?? 0) of \(server.name)"
+
+    // A list that is not a flag is identified by its offset in the file.
+    let listOffset = server.servers.span?.start ?? 0
+    return "etcd endpoints \(listOffset) of \(server.name)"
   }
 
-  /// Returns the endpoints that match no member. That takes either the members' addresses, or a
-  /// stray name: a host name that matches none of the known machines.
-  static func endpoints(of server: APIServer, _ view: ClusterView) -> [EtcdEndpoint] {
+  /// Returns the endpoints in an API server's list that the input shows are not members.
+  static func unknownEndpoints(of server: APIServer, _ view: ClusterView) -> [EtcdEndpoint] {
     guard case .stated = view.cluster.etcd.membership else { return [] }
-    return server.servers.endpoints.filter {
-      isUnknown($0, view) && ($0.doubt == .strayName || view.cluster.membersHaveAddresses)
+
+    return server.servers.endpoints.filter { endpoint in
+      guard matchesNoMember(endpoint, view) else { return false }
+
+      // The lack of a match is evidence only if the members can be compared with the endpoint:
+      // either they are known by other hostnames, or all their addresses are known.
+      return endpoint.doubt == .strayName || view.cluster.membersHaveAddresses
     }
   }
 
-  /// Returns whether an endpoint matches no member. Other rules report wrong ports and loopback URLs.
-  private static func isUnknown(_ endpoint: EtcdEndpoint, _ view: ClusterView) -> Bool {
-    let cluster = view.cluster
-    guard endpoint.member == nil, !endpoint.isUnresolved, let url = endpoint.url,
-      !EtcdServersPeerPort.isPeerPort(url, cluster), !url.isLoopback
-    else { return false }
+  /// Returns whether an endpoint matches no member, for a reason that no other rule reports.
+  private static func matchesNoMember(_ endpoint: EtcdEndpoint, _ view: ClusterView) -> Bool {
+    // An unresolved endpoint may reach any member.
+    guard endpoint.member == nil, !endpoint.isUnresolved, let url = endpoint.url else {
+      return false
+    }
+
+    // etcd-servers-peer-port and etcd-servers-localhost-no-member report these.
+    if EtcdServersPeerPort.hasNonClientPort(url, in: view.cluster) || url.isLoopback {
+      return false
+    }
+
     // If an etcd process advertises this URL, the member list is at fault, not the endpoint.
-    let advertised = cluster.invocations(of: .etcd).flatMap {
-      view.urls(of: "advertise-client-urls", $0)
+    let advertisedURLs = view.cluster.invocations(of: .etcd).flatMap { invocation in
+      view.urls(of: "advertise-client-urls", invocation).map(\.value)
     }
-    return !advertised.contains { $0.value.host == url.host && $0.value.port == url.port }
+    let isAdvertised = advertisedURLs.contains { $0.host == url.host && $0.port == url.port }
+    return !isAdvertised
   }
 
+  /// Reports an endpoint that is not a member.
+  ///
+  /// - Parameter membersSpan: The location that defines the etcd members.
   private func violation(
-    _ endpoint: EtcdEndpoint, _ server: APIServer, membersSpan: Span, _ view: ClusterView
+    for endpoint: EtcdEndpoint, of server: APIServer, membersSpan: Span, _ view: ClusterView
   ) -> Violation {
     // A stray name matches no machine, but may still reach a member as a DNS alias.
-    let strayNames = server.servers.strayNames
-    let reachesNoMember = server.servers.members.isEmpty && strayNames.isEmpty
-    var violation = Violation(
-      "\(endpoint.text.value) is not an etcd member"
-        + (reachesNoMember ? ", and the API server lists no other member to connect to" : ""),
-      of: view.title(of: server), at: endpoint.text.span)
+    let listsAnyMember = !server.servers.members.isEmpty
+    let reachesNoMember = !listsAnyMember && server.servers.strayNames.isEmpty
+
+    var message = "\(endpoint.text.value) is not an etcd member"
+    if reachesNoMember { message += ", and the API server lists no other member to connect to" }
+
+    var violation = Violation(message, of: view.title(of: server), at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: membersSpan)]
     violation.help = "remove the endpoint, or replace it with a current member's client URL"
     violation.grade = reachesNoMember ? Self.allUnknownGrade : nil
     violation.subject = Self.subject(of: server)
 
     if endpoint.doubt == .strayName {
-      let members = view.cluster.etcd.members
-      let unlisted = members.indices.filter { !server.servers.members.contains($0) }
-      let unlistedNames = unlisted.compactMap { view.cluster.statedName(of: members[$0]) }
-      if let help = StrayNames.replacements(of: strayNames, by: unlistedNames) {
-        violation.help = help
-      }
-      violation.notes = [StrayNames.note(strayNames, owner: "member")]
+      addStrayNameAdvice(to: &violation, for: server, in: view.cluster)
     }
 
-    // Rewrite a list that has no member. If it has one, removing this endpoint is enough.
-    if reachesNoMember, view.voters(listedBy: server).isEmpty {
+    // If the list has a member, removing this endpoint is enough. Otherwise the list is rewritten,
+    // unless it has a member with the wrong port, which etcd-servers-peer-port fixes.
+    if listsAnyMember {
+      setFixRemoving(endpoint, of: server, in: &violation, view)
+    } else if reachesNoMember, view.voters(listedBy: server).isEmpty {
       setFixForStaleList(of: server, in: &violation, view)
-    } else if !server.servers.members.isEmpty, case .flag(let set) = server.servers.source,
-      let flag = view.cluster.flagSets[set].flag("etcd-servers")
-    {
-      violation.setFix(
-        "remove \(endpoint.text.value)",
-        safety: view.isManagedByKubeadm(server) ? .suggestion : .unsafe,
-        view.changes(endpoint.text, to: nil, of: flag, in: set))
     }
     return violation
+  }
+
+  /// Adds a note on the hostnames in a list that match no machine. The help suggests the members
+  /// that the list lacks as their replacements, if possible.
+  private func addStrayNameAdvice(
+    to violation: inout Violation, for server: APIServer, in cluster: Cluster
+  ) {
+    let members = cluster.etcd.members
+    let unlistedIndices = members.indices.filter { !server.servers.members.contains($0) }
+    let unlistedNames = unlistedIndices.compactMap { cluster.statedName(of: members[$0]) }
+
+    let strayNames = server.servers.strayNames
+    if let help = StrayNames.replacements(of: strayNames, by: unlistedNames) {
+      violation.help = help
+    }
+    violation.notes = [StrayNames.note(strayNames, owner: "member")]
+  }
+
+  /// Sets a fix that removes an endpoint, if the list is the value of --etcd-servers.
+  private func setFixRemoving(
+    _ endpoint: EtcdEndpoint, of server: APIServer, in violation: inout Violation,
+    _ view: ClusterView
+  ) {
+    guard case .flag(let flagSet) = server.servers.source,
+      let flag = view.cluster.flagSets[flagSet].flag("etcd-servers")
+    else { return }
+
+    let safety: Fix.Safety = view.isManagedByKubeadm(server) ? .suggestion : .unsafe
+    let removal = view.changes(endpoint.text, to: nil, of: flag, in: flagSet)
+    violation.setFix("remove \(endpoint.text.value)", safety: safety, removal)
   }
 
   /// Sets a fix that replaces a list without any member by the URLs of all voting members.
