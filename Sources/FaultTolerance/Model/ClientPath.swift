@@ -13,86 +13,106 @@ enum ClientPath {
   /// The path is unknown, for the given reason. If `through` has load balancers, clients need one of them.
   case unknown(String, through: [Int] = [])
 
+  /// Determines the path of the clients that use the control-plane endpoint.
   init(of cluster: Cluster) {
-    self.init(ignoringCertificatesOf: cluster)
+    self = Self.configuredPath(in: cluster)
+
     if let reason = backendDoubt(in: cluster) ?? tlsDoubt(in: cluster) {
-      let balancers: [Int] = if case .balancers(let used) = self { used } else { [] }
-      let areAllListed = cluster.stated.balancersStatedAt != nil
-      self = .unknown(reason, through: areAllListed ? balancers : [])
+      // Only a complete list proves that clients need one of its load balancers.
+      let isListComplete = cluster.stated.balancersStatedAt != nil
+      if isListComplete, case .balancers(let balancers) = self {
+        self = .unknown(reason, through: balancers)
+      } else {
+        self = .unknown(reason)
+      }
     }
+
+    // Clients cannot use an API server whose certificate lacks the endpoint's name.
     guard case .open(let servers) = self else { return }
     let rejected = cluster.serversRejectedByClients
     if !rejected.isEmpty { self = .open(servers.filter { !rejected.contains($0) }) }
   }
 
-  private init(ignoringCertificatesOf cluster: Cluster) {
-    if cluster.isEndpointExternal {
-      self = .open(Array(cluster.apiServers.indices))
-      return
-    }
+  /// Returns the path that the endpoint and the load balancers describe, regardless of certificates.
+  private static func configuredPath(in cluster: Cluster) -> ClientPath {
+    // Every node has a proxy of its own, so nothing in the cluster depends on the endpoint.
+    if cluster.isEndpointExternal { return .open(Array(cluster.apiServers.indices)) }
+
     if let node = cluster.endpointNode {
-      if let server = cluster.apiServers.firstIndex(where: { $0.node == node }) {
-        self = .server(server)
-      } else {
-        self = .unknown("the API server that controlPlaneEndpoint points to is not in the input")
+      guard let server = cluster.apiServers.firstIndex(where: { $0.node == node }) else {
+        return .unknown("the API server that controlPlaneEndpoint points to is not in the input")
       }
-      return
+      return .server(server)
     }
-    if !cluster.stated.isSupposed, cluster.configWithoutEndpoint != nil {
-      self = .server(0)
-      return
-    }
-    if !cluster.bypassedBalancers.isEmpty {
-      self = .balancers(cluster.endpointBalancers)
-      return
-    }
-    // Node-local load balancers serve only their own node, so they are a last resort.
-    let all = Array(cluster.balancers.indices)
-    let shared = all.filter { cluster.balancers[$0].kind != .nodeLocal }
-    if !shared.isEmpty, shared == cluster.holdersOutsideVIPNetwork {
-      self = .unknown("no machine is known to be in the VIP's network")
-      return
-    }
-    if cluster.unservedEndpointPort != nil || cluster.isEndpointUnheld,
-      !cluster.stated.isEndpointShared
-    {
-      self = .unknown("nothing is known to listen on the endpoint")
-      return
-    }
-    // A partial list of load balancers would understate the redundancy. Use it only if all the
-    // known ones are broken.
-    guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
-      let certain = shared.filter { !cluster.balancers[$0].isGuessed }
-      let routesToNoServer =
-        !certain.isEmpty && !cluster.hasDisprovedBalancers
-        && shared.allSatisfy { Self.routesToNoServer($0, cluster) }
-      self = routesToNoServer ? .balancers(shared) : .open(Self.known(certain, cluster))
-      return
-    }
-    self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)
+
+    // Without controlPlaneEndpoint, kubeadm puts the first node's address in the kubeconfig files.
+    if !cluster.stated.isSupposed, cluster.configWithoutEndpoint != nil { return .server(0) }
+
+    // If the endpoint names some of the load balancers, the others get no traffic.
+    if !cluster.bypassedBalancers.isEmpty { return .balancers(cluster.endpointBalancers) }
+
+    return pathThroughBalancers(in: cluster)
   }
 
-  /// Returns why the path is unknown, if it depends on whether a backend is a DNS alias or another proxy. It
-  /// does not if the other backends reach more API servers than etcd can lose members.
+  /// Returns the path for an endpoint that singles out neither a node nor a load balancer.
+  private static func pathThroughBalancers(in cluster: Cluster) -> ClientPath {
+    let allBalancers = Array(cluster.balancers.indices)
+    let sharedBalancers = allBalancers.filter { cluster.balancers[$0].kind != .nodeLocal }
+    if !sharedBalancers.isEmpty, sharedBalancers == cluster.holdersOutsideVIPNetwork {
+      return .unknown("no machine is known to be in the VIP's network")
+    }
+
+    let isEndpointUnserved = cluster.unservedEndpointPort != nil || cluster.isEndpointUnheld
+    if isEndpointUnserved, !cluster.stated.isEndpointShared {
+      return .unknown("nothing is known to listen on the endpoint")
+    }
+
+    let isListComplete = cluster.stated.balancersStatedAt != nil
+    if isListComplete, !allBalancers.isEmpty {
+      // Node-local load balancers serve only their own node, so they are a last resort.
+      return failoverGroup(
+        among: sharedBalancers.isEmpty ? allBalancers : sharedBalancers, in: cluster)
+    }
+
+    // A partial list of load balancers would understate the redundancy. Use it only if all the
+    // known ones are broken.
+    let certainBalancers = sharedBalancers.filter { !cluster.balancers[$0].isGuessed }
+    let areAllBroken =
+      !certainBalancers.isEmpty && !cluster.hasDisprovedBalancers
+      && sharedBalancers.allSatisfy { routesToNoServer(cluster.balancers[$0], in: cluster) }
+    if areAllBroken { return .balancers(sharedBalancers) }
+    return .open(assumedServers(behind: certainBalancers, in: cluster))
+  }
+
+  /// Returns why the path is unknown, if it depends on a backend that haplan cannot identify.
   private func backendDoubt(in cluster: Cluster) -> String? {
     if case .server = self { return nil }
 
-    func doubt(about backend: Backend) -> String? {
-      if backend.isStrayName, backend.isStray {
-        return "backend \(backend.fact.host) matches no control-plane node, but may be a DNS alias"
+    for balancer in cluster.balancers {
+      let backends = balancer.listedBackends
+      guard let reason = backends.firstResult({ Self.doubt(about: $0, in: cluster) }) else {
+        continue
       }
-      guard backend.isInferred, cluster.blockedListener(of: backend) != nil else { return nil }
-      return "no API server listens on backend \(backend.text.value), but it may be another proxy"
-    }
 
-    return cluster.balancers.firstResult { balancer in
-      guard let reason = balancer.listedBackends.firstResult(doubt) else { return nil }
-
-      let others = balancer.listedBackends.filter { doubt(about: $0) == nil }
-      let reached = Set(others.compactMap(\.apiServer)).count
-      let isEnough = reached > max(1, cluster.etcd.tolerance) || reached == cluster.apiServers.count
-      return isEnough ? nil : reason
+      // The doubt does not matter if the other backends reach every API server, or more of them
+      // than etcd can lose members.
+      let certainBackends = backends.filter { Self.doubt(about: $0, in: cluster) == nil }
+      let reachedCount = Set(certainBackends.compactMap(\.apiServer)).count
+      let outlastsEtcd = reachedCount > max(1, cluster.etcd.tolerance)
+      let reachesEveryServer = reachedCount == cluster.apiServers.count
+      if !outlastsEtcd, !reachesEveryServer { return reason }
     }
+    return nil
+  }
+
+  /// Returns why a backend that seems to reach no API server may still work, or `nil` if there is
+  /// no doubt about it.
+  private static func doubt(about backend: Backend, in cluster: Cluster) -> String? {
+    if backend.isStrayName, backend.isStray {
+      return "backend \(backend.fact.host) matches no control-plane node, but may be a DNS alias"
+    }
+    guard backend.isInferred, cluster.blockedListener(of: backend) != nil else { return nil }
+    return "no API server listens on backend \(backend.text.value), but it may be another proxy"
   }
 
   /// Returns why the path is unknown, if kubeadm's endpoint terminates TLS. kubeadm's kubelets and kubeconfig
@@ -106,91 +126,137 @@ enum ClientPath {
     }
 
     let working = cluster.balancers.filter { $0.mismatch == nil && $0.bypassedListener == nil }
-    let passing = working.filter { $0.endsTLS == nil }
-    // A listener that terminates TLS beside one that does not is for other clients, such as those with OIDC.
-    let terminating = working.first { balancer in
-      guard balancer.endsTLS != nil else { return false }
-      guard balancer.vip != nil else { return passing.isEmpty }
-      return !passing.contains { $0.machineName == balancer.machineName }
+    let passthroughs = working.filter { $0.endsTLS == nil }
+    for balancer in working where balancer.endsTLS != nil {
+      // A listener that terminates TLS beside one that does not is for other clients, such as those
+      // with OIDC. Behind a VIP, both must be on the machine that holds it.
+      let hasPassthroughAlternative =
+        balancer.vip == nil
+        ? !passthroughs.isEmpty : passthroughs.contains { $0.machineName == balancer.machineName }
+      if hasPassthroughAlternative { continue }
+
+      return
+        "\(balancer.name) terminates TLS, but kubeadm's kubelets authenticate with client certificates"
     }
-    return terminating.map {
-      "\($0.name) terminates TLS, but kubeadm's kubelets authenticate with client certificates"
-    }
+    return nil
   }
 
-  /// Returns the known working load balancers, if this path means that the list may be incomplete.
+  /// Returns the path that clients would have if the known working load balancers were the only
+  /// ones. It is `nil` if there are none, or unless this path allows for unknown load balancers.
   func knownWorkingBalancers(of cluster: Cluster) -> ClientPath? {
     guard case .open = self, !cluster.isEndpointExternal else { return nil }
-    let known = cluster.balancers.indices.filter {
-      cluster.balancers[$0].kind != .nodeLocal
-        && !cluster.apiServers(behind: cluster.balancers[$0]).isEmpty
+
+    let workingBalancers = cluster.balancers.indices.filter { index in
+      let balancer = cluster.balancers[index]
+      return balancer.kind != .nodeLocal && !cluster.apiServers(behind: balancer).isEmpty
     }
-    return known.isEmpty ? nil : Self.failoverGroup(known, cluster)
+    if workingBalancers.isEmpty { return nil }
+    return Self.failoverGroup(among: workingBalancers, in: cluster)
   }
 
   /// Returns whether a load balancer routes to none of its API servers even when they are healthy.
-  private static func routesToNoServer(_ balancer: Int, _ cluster: Cluster) -> Bool {
-    let balancer = cluster.balancers[balancer]
-    return !cluster.apiServers.isEmpty && balancer.routesToAPIServer(evenDisabled: true)
-      && cluster.apiServers(behind: balancer).isEmpty
+  private static func routesToNoServer(_ balancer: LoadBalancer, in cluster: Cluster) -> Bool {
+    // If no backend matches an API server at all, the input may only lack their addresses.
+    guard !cluster.apiServers.isEmpty, balancer.routesToAPIServer(evenDisabled: true) else {
+      return false
+    }
+    return cluster.apiServers(behind: balancer).isEmpty
   }
 
-  /// Returns the API servers behind these load balancers, or all of them if a backend list is
-  /// uncertain.
-  private static func known(_ balancers: [Int], _ cluster: Cluster) -> [Int] {
-    let all = Array(cluster.apiServers.indices)
-    guard case .balancers(let balancers) = failoverGroup(balancers, cluster) else { return all }
-    let servers = balancers.map { cluster.balancers[$0] }.flatMap { balancer in
+  /// Returns the API servers that are assumed to be reachable when only these load balancers are
+  /// known. An API server is left out only if it is certain that each of them omits it.
+  private static func assumedServers(behind balancers: [Int], in cluster: Cluster) -> [Int] {
+    let allServers = Array(cluster.apiServers.indices)
+    guard case .balancers(let usedBalancers) = failoverGroup(among: balancers, in: cluster) else {
+      return allServers
+    }
+
+    var servers: [Int] = []
+    for index in usedBalancers {
+      let balancer = cluster.balancers[index]
       // An assumed API server is also assumed to be a backend.
-      let missing = cluster.apiServers(missingBehind: balancer).filter { server in
-        cluster.controlPlaneBasis == .stated
-          || cluster.apiServers[server].node.map { !cluster.nodes[$0].addresses.isEmpty } ?? false
+      let omitsServer = cluster.apiServers(missingBehind: balancer).contains { server in
+        isKnownToExist(server: server, in: cluster)
       }
-      return missing.isEmpty ? all : cluster.apiServers(behind: balancer)
+      servers += omitsServer ? cluster.apiServers(behind: balancer) : allServers
     }
-    return servers.isEmpty ? all : Set(servers).sorted()
+    return servers.isEmpty ? allServers : Set(servers).sorted()
   }
 
-  /// Returns the load balancers that can hold the VIP that clients use, or all if there is no VIP.
-  private static func failoverGroup(_ balancers: [Int], _ cluster: Cluster) -> ClientPath {
-    let hosts = balancers.map { cluster.balancers[$0].vip.map { host(of: $0.value) } }
-    let vips = hosts.compactMap(\.self).uniqued
-    if vips.isEmpty { return .balancers(balancers) }
-    let endpoint = (cluster.stated.endpointAddress ?? cluster.endpoint).map { host(of: $0.value) }
-    if let endpoint, vips.contains(endpoint) {
-      return .balancers(zip(balancers, hosts).filter { $1 == endpoint }.map(\.0))
+  /// Returns whether the input states an API server, or at least an address of its node.
+  private static func isKnownToExist(server: Int, in cluster: Cluster) -> Bool {
+    if cluster.controlPlaneBasis == .stated { return true }
+    guard let node = cluster.apiServers[server].node else { return false }
+    return !cluster.nodes[node].addresses.isEmpty
+  }
+
+  /// Returns the path through those of `balancers` that can hold the VIP that clients use, or
+  /// through all of them if there is no VIP. It is unknown if the endpoint does not show which.
+  private static func failoverGroup(among balancers: [Int], in cluster: Cluster) -> ClientPath {
+    let vipOfEachBalancer = balancers.map { index -> String? in
+      guard let vip = cluster.balancers[index].vip else { return nil }
+      return host(of: vip.value)
     }
-    // Only a declared address is known to be the one that clients use. Others may be translated.
-    let isElsewhere =
-      cluster.stated.declaration?.coversBalancers == true
-      && cluster.stated.declaration?.endpoint != nil
-      && endpoint.flatMap(IPAddress.parse) != nil && !hosts.contains(nil)
-    guard vips.count > 1 || isElsewhere else { return .balancers(balancers) }
-    let names = vips.sorted(by: Element.precedes).joined(separator: ", ")
-    return .unknown("the endpoint matches none of the load balancers' VIPs (\(names))")
+    let distinctVIPs = vipOfEachBalancer.compactMap(\.self).uniqued
+    if distinctVIPs.isEmpty { return .balancers(balancers) }
+
+    let endpoint = cluster.stated.endpointAddress ?? cluster.endpoint
+    let endpointHost = endpoint.map { host(of: $0.value) }
+    if let endpointHost, distinctVIPs.contains(endpointHost) {
+      let holders = zip(balancers, vipOfEachBalancer).compactMap { balancer, vip in
+        vip == endpointHost ? balancer : nil
+      }
+      return .balancers(holders)
+    }
+
+    // The endpoint is none of the VIPs, but DNS or NAT may translate it to one. Only a declared IP
+    // address is known to be the one that clients use.
+    let declaration = cluster.stated.declaration
+    let isEndpointDeclared = declaration?.coversBalancers == true && declaration?.endpoint != nil
+    let isEndpointElsewhere =
+      isEndpointDeclared && endpointHost.flatMap(IPAddress.parse) != nil
+      && !vipOfEachBalancer.contains(nil)
+    if distinctVIPs.count == 1, !isEndpointElsewhere { return .balancers(balancers) }
+
+    let vipList = distinctVIPs.sorted(by: Element.precedes).joined(separator: ", ")
+    return .unknown("the endpoint matches none of the load balancers' VIPs (\(vipList))")
   }
 
   /// Returns the kubelets' path to the API servers, if it differs from that of other clients.
   static func ofKubelets(in cluster: Cluster) -> ClientPath? {
-    let local = cluster.balancers.indices.filter { cluster.balancers[$0].kind == .nodeLocal }
-    if !local.isEmpty { return .balancers(local) }
+    let localBalancers = cluster.balancers.indices.filter {
+      cluster.balancers[$0].kind == .nodeLocal
+    }
+    if !localBalancers.isEmpty { return .balancers(localBalancers) }
+
     switch cluster.stated.kubeletPath?.value {
-    case .everyServer: return .open(Array(cluster.apiServers.indices))
-    case .machine(let name):
-      let server = cluster.apiServers.firstIndex { server in
-        let node = server.node.map { cluster.nodes[$0] }
-        return server.name == name || node?.addresses.contains { $0.value == name } == true
+    case .everyServer:
+      return .open(Array(cluster.apiServers.indices))
+    case .machine(let host):
+      guard let server = apiServer(atHost: host, in: cluster) else {
+        return .unknown("kubelets connect to \(host), which is not a known API server")
       }
-      return server.map { .server($0) }
-        ?? .unknown("kubelets connect to \(name), which is not a known API server")
-    case nil: return nil
+      return .server(server)
+    case nil:
+      return nil
+    }
+  }
+
+  /// Returns the index of the API server that has this name, or whose node has this address.
+  private static func apiServer(atHost host: String, in cluster: Cluster) -> Int? {
+    cluster.apiServers.firstIndex { server in
+      if server.name == host { return true }
+      guard let node = server.node else { return false }
+      return cluster.nodes[node].addresses.contains { $0.value == host }
     }
   }
 
   /// Returns the normalized host of an address with or without a port.
   private static func host(of endpoint: String) -> String {
     let host = EndpointURL.parse(endpoint)?.host ?? endpoint
-    // An IPv4 address has only one spelling.
-    return (host.hasSubstring(":") ? IPAddress.parse(host)?.description : nil) ?? host.inLowercase
+
+    // An IPv6 address has many spellings. An IPv4 address has only one, and needs no parsing.
+    if host.hasSubstring(":"), let address = IPAddress.parse(host) { return address.description }
+    return host.inLowercase
   }
 }

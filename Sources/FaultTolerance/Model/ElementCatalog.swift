@@ -4,6 +4,7 @@ internal import Syntax
 /// The numbered base events of a cluster, and their failure classes. A base event is something that
 /// can fail on its own.
 struct ElementCatalog {
+  /// The element of each base event. An event is an index into this array.
   private(set) var events: [Element] = []
   private let levels: [String]
   private(set) var nodes: [Int] = []
@@ -16,32 +17,47 @@ struct ElementCatalog {
   private(set) var balancers: [Int?] = []
   /// The event of each load balancer's dedicated machine; `nil` if it has none.
   private(set) var hosts: [Int?] = []
+  /// The event of each failure domain, by type and then by name.
   private(set) var domains: [String: [String: Int]] = [:]
   private(set) var dependencies: [Int] = []
   /// The machines that only run dependencies, by name.
   private(set) var workers: [String: Int] = [:]
 
+  /// Assigns an event to everything in the cluster that can fail.
   init(_ cluster: Cluster) {
     levels = cluster.levels
-    events.reserveCapacity(6 * cluster.nodes.count + 2 * cluster.balancers.count)
-    nodes = cluster.nodes.map { add(.node, $0.name) }
+
+    // A stacked node has an event for itself and for each of its four components, and often one
+    // for a failure domain. A load balancer has one for its process and one for its machine.
+    let eventsPerNode = 6
+    let eventsPerBalancer = 2
+    events.reserveCapacity(
+      eventsPerNode * cluster.nodes.count + eventsPerBalancer * cluster.balancers.count)
+
+    nodes = cluster.nodes.map { addEvent(.node, named: $0.name) }
     members = cluster.etcdClusters.map { etcd in
-      etcd.members.map { add(.etcdMember, $0.name) }
+      etcd.members.map { addEvent(.etcdMember, named: $0.name) }
     }
-    apiServers = cluster.apiServers.map { add(.apiServer, $0.name) }
-    controllerManagers = cluster.controllerManagers.map { add(.controllerManager, $0.name) }
-    schedulers = cluster.schedulers.map { add(.scheduler, $0.name) }
-    addBalancers(cluster)
-    let shared = cluster.dependencies.isEmpty ? [:] : balancerHosts(of: cluster)
+    apiServers = cluster.apiServers.map { addEvent(.apiServer, named: $0.name) }
+    controllerManagers = cluster.controllerManagers.map {
+      addEvent(.controllerManager, named: $0.name)
+    }
+    schedulers = cluster.schedulers.map { addEvent(.scheduler, named: $0.name) }
+    addBalancers(of: cluster)
+
+    // A worker that is also a load balancer's machine must not get a second event.
+    let balancerHostEvents = cluster.dependencies.isEmpty ? [:] : balancerHosts(of: cluster)
     for host in cluster.dependencyHosts {
-      workers[host.name] = shared[host.name] ?? add(.machine, host.name)
+      workers[host.name] = balancerHostEvents[host.name] ?? addEvent(.machine, named: host.name)
     }
-    dependencies = cluster.dependencies.map { add(.dependency($0.kind), $0.name) }
-    add(cluster.places)
-    add(cluster.dependencyDomains)
+    dependencies = cluster.dependencies.map { addEvent(.dependency($0.kind), named: $0.name) }
+
+    addDomains(cluster.places)
+    addDomains(cluster.dependencyDomains)
   }
 
-  private mutating func add(_ places: [FailureDomain]) {
+  /// Adds an event for each of these failure domains that has none yet.
+  private mutating func addDomains(_ places: [FailureDomain]) {
     for place in places {
       for name in place.names where domains[place.level]?[name] == nil {
         domains[place.level, default: [:]][name] = events.count
@@ -52,38 +68,56 @@ struct ElementCatalog {
 
   /// Returns the event of each load balancer's machine that is also a worker, by the worker's name.
   func balancerHosts(of cluster: Cluster) -> [String: Int] {
-    let named = Set(cluster.dependencyHosts.map(\.name))
-    let pairs = hosts.compactMap(\.self).compactMap { event in
-      let name = events[event].name
-      let worker = cluster.stated.presence.workersOfBalancers[name]
-      return (worker ?? (named.contains(name) ? name : nil)).map { ($0, event) }
+    let workerNames = Set(cluster.dependencyHosts.map(\.name))
+
+    var eventsByWorker: [String: Int] = [:]
+    for case let event? in hosts {
+      // The machine is a worker if the input pairs it with one, or if both have the same name.
+      let machineName = events[event].name
+      let pairedWorker = cluster.stated.presence.workersOfBalancers[machineName]
+      guard pairedWorker != nil || workerNames.contains(machineName) else { continue }
+
+      let workerName = pairedWorker ?? machineName
+      if eventsByWorker[workerName] == nil { eventsByWorker[workerName] = event }
     }
-    return Dictionary(pairs) { first, _ in first }
+    return eventsByWorker
   }
 
-  /// Adds the load balancers. Sections of one process share a machine and fail together.
-  private mutating func addBalancers(_ cluster: Cluster) {
-    var programs: [LoadBalancer.Program: Int] = [:]
-    var machines: [LoadBalancer.Program: Int] = [:]
+  /// Adds the events of the load balancers, and of their dedicated machines.
+  private mutating func addBalancers(of cluster: Cluster) {
+    var processEvents: [LoadBalancer.Program: Int] = [:]
+    var machineEvents: [LoadBalancer.Program: Int] = [:]
+
     for balancer in cluster.balancers {
-      let fails =
+      // A managed service that spans its failure domains fails by itself only if it has a rate.
+      let failsByItself =
         !balancer.spansItsDomains || Self.hasFailureRate(balancer, cluster.stated.failureRates)
-      balancers.append(fails ? add(.loadBalancer, balancer, &programs) : nil)
+      balancers.append(
+        failsByItself ? sharedEvent(.loadBalancer, for: balancer, reusing: &processEvents) : nil)
+
       // kube-vip runs on control-plane nodes, even if it is unknown which ones.
-      let ownsHost =
+      let hasDedicatedMachine =
         balancer.kind.isSelfHosted && balancer.node == nil && balancer.kubeVIP == nil
-      hosts.append(ownsHost ? add(.machine, balancer, &machines) : nil)
+      hosts.append(
+        hasDedicatedMachine ? sharedEvent(.machine, for: balancer, reusing: &machineEvents) : nil)
     }
   }
 
-  private mutating func add(
-    _ failureClass: FailureClass, _ balancer: LoadBalancer,
-    _ known: inout [LoadBalancer.Program: Int]
+  /// Returns the event of a load balancer's process or machine, and adds it if it is new.
+  ///
+  /// Load balancers that are sections of one process, such as two HAProxy frontends, fail together.
+  /// They share the event that `eventsByProgram` has for that process.
+  private mutating func sharedEvent(
+    _ failureClass: FailureClass, for balancer: LoadBalancer,
+    reusing eventsByProgram: inout [LoadBalancer.Program: Int]
   ) -> Int {
-    guard let program = balancer.program else { return add(failureClass, balancer.name) }
-    if let event = known[program] { return event }
-    let event = add(failureClass, program.name)
-    known[program] = event
+    guard let program = balancer.program else {
+      return addEvent(failureClass, named: balancer.name)
+    }
+    if let event = eventsByProgram[program] { return event }
+
+    let event = addEvent(failureClass, named: program.name)
+    eventsByProgram[program] = event
     return event
   }
 
@@ -94,13 +128,15 @@ struct ElementCatalog {
       || hasFailureRate(balancer, failureRates)
   }
 
+  /// Returns whether the input gives a failure rate that applies to a load balancer.
   private static func hasFailureRate(_ balancer: LoadBalancer, _ failureRates: FailureRates?)
     -> Bool
   {
     failureRates?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
   }
 
-  private mutating func add(_ failureClass: FailureClass, _ name: String) -> Int {
+  /// Adds a base event, and returns its number.
+  private mutating func addEvent(_ failureClass: FailureClass, named name: String) -> Int {
     events.append(Element(failureClass, name))
     return events.count - 1
   }
@@ -113,7 +149,7 @@ struct ElementCatalog {
 
   /// Returns the elements of a class, which may be none.
   func elementClass(_ failureClass: FailureClass) -> ElementClass {
-    let numbers: [Int] =
+    let classEvents: [Int] =
       switch failureClass {
       case .node: nodes
       case .etcdMember: members.flatMap(\.self)
@@ -122,11 +158,12 @@ struct ElementCatalog {
       case .scheduler: schedulers
       // Sections of one process share an event.
       case .loadBalancer: balancers.compactMap(\.self).uniqued
+      // A worker may also be the machine of a load balancer.
       case .machine: nodes + (hosts.compactMap(\.self) + workers.values).uniqued
       case .domain(let level): levels.contains(level) ? Array((domains[level] ?? [:]).values) : []
       case .dependency: dependencies.filter { events[$0].failureClass == failureClass }
       }
-    return ElementClass(failureClass, numbers.map { (events[$0].name, $0) })
+    return ElementClass(failureClass, classEvents.map { (name: events[$0].name, event: $0) })
   }
 }
 

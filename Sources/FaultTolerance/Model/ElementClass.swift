@@ -6,18 +6,23 @@ struct ElementClass {
   let failureClass: FailureClass
   private(set) var elements: [(element: Element, event: Int)]
 
+  /// Creates a class from its elements' names and base events, in any order.
   init(_ failureClass: FailureClass, _ elements: [(name: String, event: Int)]) {
     self.failureClass = failureClass
-    self.elements = elements.sorted {
-      $0.name == $1.name ? $0.event < $1.event : Element.precedes($0.name, $1.name)
-    }.map { (Element(failureClass, $0.name), $0.event) }
+
+    let sortedElements = elements.sorted { left, right in
+      // Names can repeat, as with the members of two etcd clusters.
+      if left.name == right.name { return left.event < right.event }
+      return Element.precedes(left.name, right.name)
+    }
+    self.elements = sortedElements.map { name, event in (Element(failureClass, name), event) }
   }
 
   /// Returns the class without these events, or `nil` if it would be empty.
   func without(_ events: Set<Int>) -> ElementClass? {
-    var left = self
-    if !events.isEmpty { left.elements.removeAll { events.contains($0.event) } }
-    return left.elements.isEmpty ? nil : left
+    var remaining = self
+    if !events.isEmpty { remaining.elements.removeAll { events.contains($0.event) } }
+    return remaining.elements.isEmpty ? nil : remaining
   }
 
   /// The base events, in name order.

@@ -27,75 +27,108 @@ package struct EntryPoint: Sendable {
   /// Whether the input only says that there is a load balancer, without a machine or a number.
   package let isUncounted: Bool
 
+  /// Classifies the entry point of the clients that take `path`.
   init(of cluster: Cluster, path: ClientPath) {
-    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
+    let sharedBalancers = cluster.balancers.filter { $0.kind != .nodeLocal }
     isComplete = cluster.stated.balancersStatedAt != nil
+
     switch path {
     case .server:
       balancers = []
       kind = .oneMachine
     case .balancers(let indices):
       balancers = indices.map { cluster.balancers[$0] }
-      kind = Self.kind(ofAll: balancers, in: cluster)
+      kind = Self.kind(ofCompleteList: balancers, in: cluster)
     case .unknown:
-      // Wherever the endpoint leads, there is no second load balancer.
-      balancers = shared
-      let isOne =
-        isComplete && !shared.isEmpty && Self.kind(ofAll: shared, in: cluster) == .oneMachine
-      kind = isOne ? .oneMachine : .unknown
+      balancers = sharedBalancers
+      // If a complete list has only one machine, there is no second one wherever the endpoint leads.
+      let hasOnlyOneMachine =
+        isComplete && !sharedBalancers.isEmpty
+        && Self.kind(ofCompleteList: sharedBalancers, in: cluster) == .oneMachine
+      kind = hasOnlyOneMachine ? .oneMachine : .unknown
     case .open:
       balancers = path.knownBalancers(in: cluster).map { cluster.balancers[$0] }
-      let isLocal = cluster.isEndpointExternal || cluster.hasOnlyLocalProxies
-      kind = isLocal ? .nodeLocal : Self.kind(ofSome: balancers, in: cluster)
+      let usesLocalProxies = cluster.isEndpointExternal || cluster.hasOnlyLocalProxies
+      kind = usesLocalProxies ? .nodeLocal : Self.kind(ofPartialList: balancers, in: cluster)
     }
-    isUncounted =
-      kind == .unknown && !isComplete
-      && (shared.isEmpty ? cluster.stated.externalBalancer != nil : shared.allSatisfy(\.isUnnamed))
+
+    let isOnlyMentioned =
+      sharedBalancers.isEmpty
+      ? cluster.stated.externalBalancer != nil : sharedBalancers.allSatisfy(\.isUnnamed)
+    isUncounted = kind == .unknown && !isComplete && isOnlyMentioned
   }
 
-  /// Returns the kind of a complete list.
-  private static func kind(ofAll balancers: [LoadBalancer], in cluster: Cluster) -> Kind {
+  /// Returns the kind of entry point that these load balancers form, if there are no others.
+  private static func kind(ofCompleteList balancers: [LoadBalancer], in cluster: Cluster) -> Kind {
     if balancers.allSatisfy({ $0.kind == .nodeLocal }) { return .nodeLocal }
     if balancers.allSatisfy({ !$0.kind.isSelfHosted }) { return .managed }
-    if Set(balancers.map(cluster.machine(of:))).count == 1 {
+
+    let machines = Set(balancers.map(cluster.machine(of:)))
+    if machines.count == 1 {
       // One entry without a node stands for kube-vip on every control-plane node.
       let isOnEveryNode =
         balancers[0].kind == .kubeVIP && balancers[0].node == nil && cluster.apiServers.count > 1
       return isOnEveryNode ? .sharedAddress : .oneMachine
     }
-    let vips = Set(balancers.map { $0.vip.map { HostName.addressKey($0.value) } })
-    return vips.count == 1 && balancers.allSatisfy(\.holdsVIP) ? .sharedAddress : .separateAddresses
+
+    let distinctVIPs = Set(balancers.map(normalizedVIP))
+    let shareOneVIP = distinctVIPs.count == 1 && balancers.allSatisfy(\.holdsVIP)
+    return shareOneVIP ? .sharedAddress : .separateAddresses
   }
 
-  /// Returns the kind of a list that may be incomplete. It is known only if more entries cannot change it.
-  private static func kind(ofSome balancers: [LoadBalancer], in cluster: Cluster) -> Kind {
+  /// Returns the kind of entry point that these load balancers form, if there may be others. It is
+  /// known only if more entries cannot change it.
+  private static func kind(ofPartialList balancers: [LoadBalancer], in cluster: Cluster) -> Kind {
     guard let first = balancers.first else { return .unknown }
     if balancers.allSatisfy({ $0.kind == .cloud && !$0.isGuessed }) { return .managed }
+
+    // Clients must use the VIP. An endpoint that is not an IP address is assumed to resolve to it.
+    guard let vip = normalizedVIP(of: first) else { return .unknown }
     let endpoint = cluster.endpoint.map { HostName.addressKey($0.value) }
-    guard let vip = first.vip.map({ HostName.addressKey($0.value) }),
-      endpoint == vip || endpoint.flatMap(IPAddress.parse) == nil,
-      // The failure of an unplaced kube-vip's node is not in the model.
-      balancers.allSatisfy({ $0.node != nil || $0.kubeVIP == nil && $0.placement == nil }),
-      balancers.count > 1, kind(ofAll: balancers, in: cluster) == .sharedAddress
-    else { return .unknown }
-    return .sharedAddress
+    let mayLeadToVIP = endpoint == vip || endpoint.flatMap(IPAddress.parse) == nil
+    guard mayLeadToVIP else { return .unknown }
+
+    // The failure of an unplaced kube-vip's node is not in the model.
+    let hasUnplacedBalancer = balancers.contains { balancer in
+      let runsOnSomeNode = balancer.kubeVIP != nil || balancer.placement != nil
+      return runsOnSomeNode && balancer.node == nil
+    }
+    if hasUnplacedBalancer { return .unknown }
+
+    let shareOneVIP =
+      balancers.count > 1 && kind(ofCompleteList: balancers, in: cluster) == .sharedAddress
+    return shareOneVIP ? .sharedAddress : .unknown
+  }
+
+  /// Returns a load balancer's VIP in a form that can be compared with other addresses.
+  private static func normalizedVIP(of balancer: LoadBalancer) -> String? {
+    balancer.vip.map { HostName.addressKey($0.value) }
   }
 
   /// Whether a control-plane node may hold the VIP, although no load balancer is known to be on it.
   var mayBeOnAnyNode: Bool {
     balancers.contains { balancer in
+      // One entry without a node stands for kube-vip on every control-plane node.
       if balancer.kind == .kubeVIP, balancer.node == nil { return kind != .oneMachine }
-      return kind == .unknown && balancer.holdsVIP && (balancer.node != nil || balancer.isUnnamed)
+
+      // If the holders are not all known, one that is or may be on a node can have peers on others.
+      let mayRunOnNode = balancer.node != nil || balancer.isUnnamed
+      return kind == .unknown && balancer.holdsVIP && mayRunOnNode
     }
   }
 
   /// The load balancers between which the clients' address may have to move.
   var addressHolders: [LoadBalancer] {
-    let hosted = balancers.filter(\.kind.isSelfHosted)
-    return switch kind {
-    case .sharedAddress, .separateAddresses: hosted
-    case .unknown: mayBeOnAnyNode || Set(hosted.map(\.machineName)).count > 1 ? hosted : []
-    case .managed, .nodeLocal, .oneMachine: []
+    let selfHosted = balancers.filter(\.kind.isSelfHosted)
+
+    switch kind {
+    case .sharedAddress, .separateAddresses:
+      return selfHosted
+    case .unknown:
+      let hasSomewhereToMove = mayBeOnAnyNode || Set(selfHosted.map(\.machineName)).count > 1
+      return hasSomewhereToMove ? selfHosted : []
+    case .managed, .nodeLocal, .oneMachine:
+      return []
     }
   }
 }

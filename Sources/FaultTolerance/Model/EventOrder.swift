@@ -3,7 +3,10 @@ internal import Syntax
 
 extension ElementCatalog {
   /// The events of one machine, with its failure domains.
-  private typealias Block = (places: [FailureDomain], events: [Int])
+  private struct MachineEvents {
+    var places: [FailureDomain]
+    var events: [Int]
+  }
 
   /// Each dependency whose machines are apart in the order doubles the size of a diagram. Beyond this
   /// number, those machines therefore come last, in the order of their dependencies.
@@ -13,56 +16,97 @@ extension ElementCatalog {
   /// down, and then by machine. Keeping related events adjacent keeps the diagrams small.
   func order(of cluster: Cluster) -> [Int] {
     let levels = cluster.levels
-    let hosts = cluster.dependencyHosts.compactMap { host in
-      workers[host.name].map { Block(host.domains, [$0]) }
+    let controlPlaneMachines = machineEvents(of: cluster)
+    let workerMachines = cluster.dependencyHosts.compactMap { host -> MachineEvents? in
+      guard let event = workers[host.name] else { return nil }
+      return MachineEvents(places: host.domains, events: [event])
     }
-    let isByDependency = hosts.count > Self.maxHostsByDomain
-    let blocks = (blocks(of: cluster) + (isByDependency ? [] : hosts)).map { block in
-      let path = levels.map { level in
-        block.places.first { $0.level == level }?.names.first ?? ""
-      }
-      return (path: path, block: block)
+
+    let machines: [MachineEvents]
+    if workerMachines.count > Self.maxHostsByDomain {
+      machines = Self.sortedByDomain(controlPlaneMachines, levels: levels) + workerMachines
+    } else {
+      machines = Self.sortedByDomain(controlPlaneMachines + workerMachines, levels: levels)
     }
-    let sorted = blocks.enumerated().sorted { left, right in
-      left.element.path == right.element.path
-        ? left.offset < right.offset
-        : left.element.path.lexicographicallyPrecedes(right.element.path)
+
+    var order: [Int] = []
+    for machine in machines {
+      order += domainEvents(of: machine.places, levels: levels)
+      order += machine.events
     }
-    let order = (sorted.map(\.element.block) + (isByDependency ? hosts : [])).flatMap { block in
-      let places = levels.flatMap { level in block.places.filter { $0.level == level } }
-      return places.flatMap { place in place.names.compactMap { domains[place.level]?[$0] } }
-        + block.events
-    }
+
+    // A failure domain stays ahead of its first machine, and events without a machine come last.
     return (order + events.indices).uniqued
   }
 
-  private func blocks(of cluster: Cluster) -> [Block] {
-    var places = cluster.nodes.map(\.domains)
-    var events = nodes.map { [$0] }
-    var offNode: [Block] = []
-    func put(_ event: Int, on node: Int?, _ own: [FailureDomain] = []) {
+  /// Returns the machines sorted by the names of their failure domains, in the order of `levels`.
+  /// Machines in the same domains keep their order.
+  private static func sortedByDomain(_ machines: [MachineEvents], levels: [String])
+    -> [MachineEvents]
+  {
+    // Each path has one name for each level, such as ["zone-a", "rack-1"].
+    let domainPaths = machines.map { machine in
+      levels.map { level in
+        let place = machine.places.first { $0.level == level }
+        return place?.names.first ?? ""
+      }
+    }
+
+    let sortedIndices = machines.indices.sorted { left, right in
+      if domainPaths[left] == domainPaths[right] { return left < right }
+      return domainPaths[left].lexicographicallyPrecedes(domainPaths[right])
+    }
+    return sortedIndices.map { machines[$0] }
+  }
+
+  /// Returns the events of these failure domains, in the order of `levels`.
+  private func domainEvents(of places: [FailureDomain], levels: [String]) -> [Int] {
+    var domainEvents: [Int] = []
+    for level in levels {
+      for place in places where place.level == level {
+        domainEvents += place.names.compactMap { domains[level]?[$0] }
+      }
+    }
+    return domainEvents
+  }
+
+  /// Groups the events of the control plane by node. Each event that is on no node follows in a
+  /// group of its own.
+  private func machineEvents(of cluster: Cluster) -> [MachineEvents] {
+    var nodeGroups = zip(cluster.nodes, nodes).map { node, event in
+      MachineEvents(places: node.domains, events: [event])
+    }
+    var otherGroups: [MachineEvents] = []
+
+    func add(_ event: Int, on node: Int?, ownDomains: [FailureDomain] = []) {
       if let node {
-        events[node].append(event)
-        places[node] += own
+        nodeGroups[node].events.append(event)
+        nodeGroups[node].places += ownDomains
       } else {
-        offNode.append((own, [event]))
+        otherGroups.append(MachineEvents(places: ownDomains, events: [event]))
       }
     }
-    for (etcd, numbers) in zip(cluster.etcdClusters, members) {
-      for (member, event) in zip(etcd.members, numbers) {
-        put(event, on: member.node, member.domains)
+
+    for (etcd, memberEvents) in zip(cluster.etcdClusters, members) {
+      for (member, event) in zip(etcd.members, memberEvents) {
+        add(event, on: member.node, ownDomains: member.domains)
       }
     }
-    for (server, event) in zip(cluster.apiServers, apiServers) { put(event, on: server.node) }
-    let electors = cluster.controllerManagers + cluster.schedulers
-    for (elector, event) in zip(electors, controllerManagers + schedulers) {
-      put(event, on: elector.node)
+    for (server, event) in zip(cluster.apiServers, apiServers) { add(event, on: server.node) }
+
+    let instances = cluster.controllerManagers + cluster.schedulers
+    for (instance, event) in zip(instances, controllerManagers + schedulers) {
+      add(event, on: instance.node)
     }
+
     for (index, balancer) in cluster.balancers.enumerated() {
-      for event in [balancers[index], hosts[index]].compactMap(\.self) {
-        put(event, on: balancer.node, balancer.domains)
+      if let processEvent = balancers[index] {
+        add(processEvent, on: balancer.node, ownDomains: balancer.domains)
+      }
+      if let machineEvent = hosts[index] {
+        add(machineEvent, on: balancer.node, ownDomains: balancer.domains)
       }
     }
-    return Array(zip(places, events)) + offNode
+    return nodeGroups + otherGroups
   }
 }

@@ -13,5 +13,6 @@ struct ServiceMap<Value> {
 extension Service {
   fileprivate static let inReportOrder = allCases
 
+  /// The index of the service's value in a `ServiceMap`. Every service has one.
   fileprivate var position: Int { Self.inReportOrder.firstIndex(of: self) ?? 0 }
 }

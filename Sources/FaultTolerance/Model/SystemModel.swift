@@ -76,8 +76,14 @@ final class SystemModel {
     Service.allCases.filter { $0 != .controlPlane && !excludedServices.contains($0) }
   }
 
-  /// Builds the model. At each of `suspectLevels`, an element without a failure domain fails with
-  /// every domain, which is the worst case. The `gone` elements are already down.
+  /// Builds the model.
+  ///
+  /// - Parameters:
+  ///   - cluster: The cluster to model.
+  ///   - suspectLevels: The failure-domain types for which to assume the worst case: an element
+  ///     that has no domain of that type fails whenever any such domain does.
+  ///   - gone: The elements that are already down.
+  ///   - excludedServices: The services that do not count as part of `Service.controlPlane`.
   init(
     _ cluster: Cluster, suspectLevels: Set<String> = [], gone: Set<Element> = [],
     excluding excludedServices: [Service] = []
@@ -88,26 +94,39 @@ final class SystemModel {
     inventory = ElementCatalog(cluster)
     clientPath = ClientPath(of: cluster)
     kubeletClientPath = ClientPath.ofKubelets(in: cluster) ?? clientPath
-    let rejected = cluster.serversRejectedByClients
-    let areDisproved = cluster.hasDisprovedBalancers
-    backends = cluster.balancers.map { balancer in
-      let servers =
-        areDisproved
-        ? Array(cluster.apiServers.indices) : cluster.apiServers(reachedThrough: balancer)
-      return rejected.isEmpty || balancer.kind == .nodeLocal
-        ? servers : servers.filter { !rejected.contains($0) }
-    }
+    backends = Self.usableBackends(in: cluster)
     requiredOverrides = cluster.needsOverrides ? Array(cluster.overrides.indices) : []
+
     for level in suspectLevels {
-      let events = inventory.domains[level].map { $0.values.sorted() } ?? []
-      anyDomainDown[level] = formulas.any(of: events.map { formulas.event($0) })
+      let domainEvents = inventory.domains[level]?.values.sorted() ?? []
+      anyDomainDown[level] = formulas.any(of: domainEvents.map { formulas.event($0) })
     }
+
+    // Each step uses the conditions that the previous one has built.
     buildMachines()
     buildServers()
     buildServices()
   }
 
   // MARK: Building
+
+  /// Returns, for each load balancer, the API servers that clients can use through it.
+  private static func usableBackends(in cluster: Cluster) -> [[Int]] {
+    let rejectedServers = cluster.serversRejectedByClients
+    let areConfigsDisproved = cluster.hasDisprovedBalancers
+
+    return cluster.balancers.map { balancer in
+      // If a live query shows that these configs are not in effect, their backends mean nothing.
+      let servers =
+        areConfigsDisproved
+        ? Array(cluster.apiServers.indices) : cluster.apiServers(reachedThrough: balancer)
+
+      // Clients reject a certificate that lacks the endpoint's name. Those of a node-local load
+      // balancer do not connect by that name.
+      if rejectedServers.isEmpty || balancer.kind == .nodeLocal { return servers }
+      return servers.filter { !rejectedServers.contains($0) }
+    }
+  }
 
   /// Returns the condition that a base event has occurred.
   func failed(_ event: Int) -> Formula {
@@ -118,93 +137,151 @@ final class SystemModel {
   /// redundant feeds, so all of them must fail.
   func down(_ places: [FailureDomain]) -> Formula {
     if places.isEmpty { return .never }
+
+    // A single failure domain is the common case, and needs no arrays.
     if places.count == 1, places[0].names.count == 1,
       let event = inventory.domains[places[0].level]?[places[0].names[0]]
     {
       return formulas.event(event)
     }
-    return formulas.any(
-      of: places.compactMap { place in
-        guard let events = inventory.domains[place.level] else { return nil }
-        return formulas.all(of: place.names.compactMap { events[$0].map { formulas.event($0) } })
-      })
+
+    var placesDown: [Formula] = []
+    for place in places {
+      guard let eventsByName = inventory.domains[place.level] else { continue }
+      var feedsDown: [Formula] = []
+      for name in place.names {
+        if let event = eventsByName[name] { feedsDown.append(formulas.event(event)) }
+      }
+      placesDown.append(formulas.all(of: feedsDown))
+    }
+    return formulas.any(of: placesDown)
   }
 
-  /// Records the levels at which an element has no failure domain, and returns its worst-case
-  /// condition. A component on a control-plane node is covered by that node.
-  private func worstCaseCondition(
-    _ event: Int, _ span: Span, own: [FailureDomain], node: Int? = nil
+  /// Records in `unplaced` the failure-domain types for which an element has no domain, and returns
+  /// the condition that it fails in the worst case: with any domain of such a type.
+  ///
+  /// The condition is `.never` unless one of those types is among the model's `suspectLevels`.
+  ///
+  /// - Parameters:
+  ///   - event: The element's base event.
+  ///   - span: The element's location in the input.
+  ///   - ownDomains: The element's failure domains, without those of its node.
+  ///   - node: The index of the node that the element runs on, if any.
+  private func recordMissingDomains(
+    of event: Int, at span: Span, ownDomains: [FailureDomain], node: Int? = nil
   ) -> Formula {
-    if cluster.levels.isEmpty || node.map({ cluster.nodes[$0].isControlPlane }) == true {
-      return .never
+    if cluster.levels.isEmpty { return .never }
+    // A control-plane node is recorded itself, which covers everything that runs on it.
+    if let node, cluster.nodes[node].isControlPlane { return .never }
+
+    let places = cluster.places(ownDomains, on: node)
+    var possibleDomainsDown: [Formula] = []
+    for level in cluster.levels {
+      if places.contains(where: { $0.level == level }) { continue }
+      unplaced[level, default: []].append((events[event], span))
+      if let domainDown = anyDomainDown[level] { possibleDomainsDown.append(domainDown) }
     }
-    let places = cluster.places(own, on: node)
-    let missing = cluster.levels.filter { level in !places.contains { $0.level == level } }
-    for level in missing { unplaced[level, default: []].append((events[event], span)) }
-    return formulas.any(of: missing.compactMap { anyDomainDown[$0] })
+    return formulas.any(of: possibleDomainsDown)
   }
 
   /// Returns the condition that a node is down, which is never true for an unknown node.
   func down(node: Int?) -> Formula { node.map { nodesDown[$0] } ?? .never }
 
+  /// Builds the conditions of the machines, and of the dependencies, etcd members and load
+  /// balancers that run on them.
   private func buildMachines() {
-    nodesDown = zip(cluster.nodes, inventory.nodes).map { node, event in
-      // An external member's machine is checked with the member, which may have its own domains.
-      let suspect =
-        node.isControlPlane ? worstCaseCondition(event, node.span, own: node.domains) : .never
-      return formulas.any(of: [failed(event), down(node.domains), suspect])
+    nodesDown = zip(cluster.nodes, inventory.nodes).map(nodeDownCondition)
+    buildWorkers()
+
+    // Dependencies run on nodes and workers, and an etcd member may need a dependency.
+    dependenciesDown = cluster.dependencies.indices.map { down(dependency: $0) }
+    membersDown = zip(cluster.etcdClusters, inventory.members).map { etcd, memberEvents in
+      zip(etcd.members, memberEvents).map(memberDownCondition)
     }
+
+    balancerHostsDown = cluster.balancers.indices.map { hostDownCondition(ofBalancer: $0) }
+    balancersDown = cluster.balancers.indices.map { downCondition(ofBalancer: $0) }
+  }
+
+  /// Returns the condition that a node fails, by itself or with one of its failure domains.
+  private func nodeDownCondition(_ node: Node, event: Int) -> Formula {
+    // An external member's machine is checked with the member, which may have its own domains.
+    let unknownDomainDown =
+      node.isControlPlane
+      ? recordMissingDomains(of: event, at: node.span, ownDomains: node.domains) : .never
+    return formulas.any(of: [failed(event), down(node.domains), unknownDomainDown])
+  }
+
+  /// Builds the condition of each worker that runs a dependency.
+  private func buildWorkers() {
     for host in cluster.dependencyHosts {
       guard let event = inventory.workers[host.name] else { continue }
-      let suspect = worstCaseCondition(
-        event, cluster.dependencies[host.dependency].span, own: host.domains)
-      workersDown[host.name] = formulas.any(of: [failed(event), down(host.domains), suspect])
-    }
-    dependenciesDown = cluster.dependencies.indices.map { down(dependency: $0) }
-    membersDown = zip(cluster.etcdClusters, inventory.members).map { etcd, events in
-      zip(etcd.members, events).map(memberDownCondition)
-    }
-    balancerHostsDown = cluster.balancers.indices.map { hostDownCondition(ofBalancer: $0) }
-    balancersDown = cluster.balancers.indices.map { index in
-      let event = inventory.balancers[index].map { failed($0) } ?? .never
-      let isRefused = cluster.balancers[index].kubeVIP?.isRefused == true
-      return isRefused ? .always : formulas.any(of: [event, balancerHostsDown[index]])
+      let span = cluster.dependencies[host.dependency].span
+      let unknownDomainDown = recordMissingDomains(of: event, at: span, ownDomains: host.domains)
+      workersDown[host.name] = formulas.any(of: [
+        failed(event), down(host.domains), unknownDomainDown,
+      ])
     }
   }
 
-  private func memberDownCondition(_ member: Member, _ event: Int) -> Formula {
+  /// Returns the condition that an etcd member is down.
+  private func memberDownCondition(_ member: Member, event: Int) -> Formula {
     // A missing member still counts toward quorum size.
     guard member.canVote, cluster.starts(member) else { return .always }
-    let suspect = worstCaseCondition(event, member.span, own: member.domains, node: member.node)
+
+    let unknownDomainDown = recordMissingDomains(
+      of: event, at: member.span, ownDomains: member.domains, node: member.node)
     return formulas.any(of: [
-      failed(event), down(node: member.node), down(member.domains), suspect,
+      failed(event), down(node: member.node), down(member.domains), unknownDomainDown,
       lacksDependency(.etcd, name: member.name, node: member.node),
     ])
   }
 
   /// Returns whether a load balancer is in another network than its VIP, or its keepalived is not running.
   func cannotHoldVIP(_ index: Int) -> Bool {
-    outsideHolders.contains(index)
-      || cluster.balancers[index].stoppedProgram == .keepalived && isGone(balancer: index)
+    if outsideHolders.contains(index) { return true }
+    return cluster.balancers[index].stoppedProgram == .keepalived && isGone(balancer: index)
   }
 
   /// Returns whether a load balancer is among the elements that are already down.
   func isGone(balancer index: Int) -> Bool {
-    inventory.balancers[index].map { gone.contains(events[$0]) } ?? false
+    guard let event = inventory.balancers[index] else { return false }
+    return gone.contains(events[event])
   }
 
+  /// Returns the condition that a load balancer's own process has failed, apart from its machine.
+  func processFailed(ofBalancer index: Int) -> Formula {
+    guard let event = inventory.balancers[index] else { return .never }
+    return failed(event)
+  }
+
+  /// Returns the condition that a load balancer's machine is down, or cannot hold the VIP.
   private func hostDownCondition(ofBalancer index: Int) -> Formula {
     let balancer = cluster.balancers[index]
+    // A managed service without an event of its own fails only with its failure domains.
     guard let event = inventory.balancers[index] else { return down(balancer.domains) }
     if cannotHoldVIP(index) { return .always }
-    let suspect =
-      balancer.kind.isSelfHosted
-      ? worstCaseCondition(event, balancer.span, own: balancer.domains, node: balancer.node)
-      : .never
-    let host = inventory.hosts[index].map { failed($0) } ?? .never
-    return formulas.any(of: [host, down(node: balancer.node), down(balancer.domains), suspect])
+
+    var unknownDomainDown = Formula.never
+    if balancer.kind.isSelfHosted {
+      unknownDomainDown = recordMissingDomains(
+        of: event, at: balancer.span, ownDomains: balancer.domains, node: balancer.node)
+    }
+    let dedicatedMachineFailed = inventory.hosts[index].map { failed($0) } ?? .never
+    return formulas.any(of: [
+      dedicatedMachineFailed, down(node: balancer.node), down(balancer.domains), unknownDomainDown,
+    ])
   }
 
+  /// Returns the condition that a load balancer's process or its machine is down.
+  private func downCondition(ofBalancer index: Int) -> Formula {
+    let processDown = processFailed(ofBalancer: index)
+    // kube-vip never holds the VIP if it rejects its config.
+    if cluster.balancers[index].kubeVIP?.isRefused == true { return .always }
+    return formulas.any(of: [processDown, balancerHostsDown[index]])
+  }
+
+  /// Builds the condition of each API server, apart from a loss of quorum.
   private func buildServers() {
     serversDown = zip(cluster.apiServers, inventory.apiServers).map { server, event in
       guard cluster.starts(server.invocation) else { return .always }
@@ -216,123 +293,97 @@ final class SystemModel {
     }
   }
 
-  /// Returns the condition that an API server reaches no voting member. At best, an unknown list has every
-  /// member, and an etcd of unknown size has one that stays up.
+  /// Returns the condition that every voting member in an API server's `--etcd-servers` is down.
+  ///
+  /// Missing facts are assumed to turn out well, so that the condition means a certain outage.
   private func noMemberCondition(_ server: APIServer) -> Formula {
+    // If the size of etcd is unknown, a member that is not in the input may stay up.
     guard cluster.datastoreName == nil, cluster.etcd.isComplete else { return .never }
 
+    // At best, an unknown list has every member.
     let members = cluster.etcd.members
-    let listed =
-      server.servers.unknownReason == nil ? server.servers.members : Array(members.indices)
-    let voters = listed.filter { members.indices.contains($0) && !members[$0].isLearner }
-    return formulas.all(of: voters.map { membersDown[0][$0] })
+    let isListKnown = server.servers.unknownReason == nil
+    let listedMembers = isListKnown ? server.servers.members : Array(members.indices)
+
+    // A learner rejects writes and linearizable reads, so it is of no use to an API server.
+    let voters = listedMembers.filter { members.indices.contains($0) && !members[$0].isLearner }
+    let mainMembersDown = membersDown[0]
+    return formulas.all(of: voters.map { mainMembersDown[$0] })
   }
 
   /// Returns the condition that no instance is both up and able to reach an API server.
-  func allStoppedCondition(_ electors: [ControllerInstance], _ events: [Int], endpointDown: Formula)
+  ///
+  /// - Parameters:
+  ///   - instances: The controller managers or the schedulers, of which one leader is enough.
+  ///   - instanceEvents: The base event of each instance.
+  ///   - endpointDown: The condition that the control-plane endpoint reaches no API server.
+  func allStoppedCondition(
+    _ instances: [ControllerInstance], _ instanceEvents: [Int], endpointDown: Formula
+  ) -> Formula {
+    let instancesStopped = zip(instances, instanceEvents).map { instance, event in
+      stoppedCondition(of: instance, event: event, endpointDown: endpointDown)
+    }
+    return formulas.all(of: instancesStopped)
+  }
+
+  /// Returns the condition that one controller manager or scheduler is down or cut off from the API.
+  private func stoppedCondition(of instance: ControllerInstance, event: Int, endpointDown: Formula)
     -> Formula
   {
-    formulas.all(
-      of: zip(electors, events).map { elector, event in
-        let path =
-          elector.remoteAPIServer == nil && elector.path == .endpoint
-          ? endpointDown : cluster.server(of: elector).map { serversDown[$0] } ?? .always
-        guard cluster.starts(elector.invocation) else { return .always }
-        let component: Component =
-          self.events[event].failureClass == .scheduler ? .scheduler : .controllerManager
-        let lacking = lacksDependency(component, name: elector.name, node: elector.node)
-        return formulas.any(of: [failed(event), down(node: elector.node), path, lacking])
-      })
+    // The instance's kubeconfig names either the endpoint or one API server, with no fallback.
+    let apiUnreachable: Formula
+    if instance.remoteAPIServer == nil, instance.path == .endpoint {
+      apiUnreachable = endpointDown
+    } else if let server = cluster.server(of: instance) {
+      apiUnreachable = serversDown[server]
+    } else {
+      apiUnreachable = .always
+    }
+    guard cluster.starts(instance.invocation) else { return .always }
+
+    let component: Component =
+      events[event].failureClass == .scheduler ? .scheduler : .controllerManager
+    let dependencyDown = lacksDependency(component, name: instance.name, node: instance.node)
+    return formulas.any(of: [
+      failed(event), down(node: instance.node), apiUnreachable, dependencyDown,
+    ])
   }
 
   /// Returns the events that are already down because of `gone`, and so cannot fail again.
   private func findAlreadyDownEvents() -> Set<Int> {
     if gone.isEmpty { return [] }
-    var lost = Set(events.indices.filter { gone.contains(events[$0]) })
-    func add(_ events: [Int?], _ formulas: [Formula]) {
-      lost.formUnion(zip(events, formulas).compactMap { $1 == .always ? $0 : nil })
+    var downEvents = Set(events.indices.filter { gone.contains(events[$0]) })
+
+    // An element is also down if it depends on one that is gone, such as a process on a lost node.
+    // Its condition has then been reduced to `.always`.
+    func addIfDown(_ candidates: [Int?], conditions: [Formula]) {
+      for (event, condition) in zip(candidates, conditions) where condition == .always {
+        if let event { downEvents.insert(event) }
+      }
     }
-    add(inventory.nodes, nodesDown)
-    add(inventory.apiServers, serversDown)
-    for (events, formulas) in zip(inventory.members, membersDown) { add(events, formulas) }
-    add(inventory.controllerManagers, cluster.controllerManagers.map { down(node: $0.node) })
-    add(inventory.schedulers, cluster.schedulers.map { down(node: $0.node) })
-    add(inventory.balancers, balancersDown)
-    add(inventory.dependencies, dependenciesDown)
-    return lost
-  }
 
-  // MARK: Queries
-
-  /// Returns the events in the variable order for decision diagrams.
-  func inOrder(_ wanted: some Sequence<Int>) -> [Int] {
-    var isWanted = Array(repeating: false, count: events.count)
-    for event in wanted { isWanted[event] = true }
-    return order.filter { isWanted[$0] }
-  }
-
-  /// The events of processes that do not count while their machines are down, each with that condition.
-  /// A VIP leaves a failed machine regardless of the state of its proxy, its API server or its etcd member.
-  var maskedProcesses: [(event: Int, hostDown: Formula)] {
-    var processes = Array(zip(inventory.balancers, balancerHostsDown))
-    if isVIPReleaseUnknown || cluster.balancers.contains(where: cluster.isBareVIP) {
-      processes += zip(inventory.apiServers, cluster.apiServers).map { ($0, down(node: $1.node)) }
-      processes += zip(inventory.members[0], cluster.etcd.members).map { ($0, down(node: $1.node)) }
+    addIfDown(inventory.nodes, conditions: nodesDown)
+    addIfDown(inventory.apiServers, conditions: serversDown)
+    for (memberEvents, conditions) in zip(inventory.members, membersDown) {
+      addIfDown(memberEvents, conditions: conditions)
     }
-    return processes.compactMap { event, hostDown in event.map { ($0, hostDown) } }
-  }
-
-  /// Removes the failures of processes whose machines are down too.
-  func droppingMaskedProxyFailures(_ failed: Set<Int>) -> Set<Int> {
-    guard failed.count > 1, !cluster.balancers.isEmpty else { return failed }
-    let processes = maskedProcesses.filter { failed.contains($0.event) }
-    guard !processes.isEmpty else { return failed }
-    let states = formulas.states(failed: failed)
-    return failed.subtracting(processes.filter { states.holds($0.hostDown) }.map(\.event))
+    addIfDown(
+      inventory.controllerManagers,
+      conditions: cluster.controllerManagers.map { down(node: $0.node) })
+    addIfDown(inventory.schedulers, conditions: cluster.schedulers.map { down(node: $0.node) })
+    addIfDown(inventory.balancers, conditions: balancersDown)
+    addIfDown(inventory.dependencies, conditions: dependenciesDown)
+    return downEvents
   }
 
   /// Returns the elements of a class that can still fail, or `nil` if there are none.
   func elementClass(_ failureClass: FailureClass) -> ElementClass? {
-    for known in knownClasses where known.failureClass == failureClass { return known.elements }
+    if let cached = knownClasses.first(where: { $0.failureClass == failureClass }) {
+      return cached.elements
+    }
+
     let elements = inventory.elementClass(failureClass).without(alreadyDownEvents)
     knownClasses.append((failureClass, elements))
     return elements
-  }
-
-  /// Returns the status of a service, given the evaluated formulas.
-  func status(of service: Service, in states: FormulaStates) -> ServiceStatus {
-    if states.holds(downCondition(of: service)) { return .down }
-    if case .when? = failing[service] { return .works }
-    return .unknown(unknownReason(of: service))
-  }
-
-  /// Returns the condition under which a service is certainly down, whatever is unknown.
-  func downCondition(of service: Service) -> Formula {
-    switch failing[service] {
-    case .when(let formula), .unknown(_, bestCase: let formula): formula
-    case nil: .never
-    }
-  }
-
-  /// Returns the reason why a service has no known failure condition.
-  func unknownReason(of service: Service) -> String {
-    if case .unknown(let reason, _)? = failing[service] { return reason }
-    return "the failure conditions of this service are unknown"
-  }
-
-  /// The reason why a service is unknown while `knownBalancersLost` holds.
-  static let balancersLostReason =
-    "no known load balancer routes to an API server, but others may exist"
-
-  /// Whether a node may keep the VIP after its API server has stopped.
-  var isVIPReleaseUnknown: Bool { vipMayStay != .never }
-
-  /// The reason why a service is unknown while `vipMayStay` holds.
-  static let vipMayStayReason =
-    "the input does not show whether the VIP leaves a node whose API server has stopped"
-
-  /// The conditions under which it is unknown whether clients reach the API, each with its reason.
-  var clientPathDoubts: [(when: Formula, reason: String)] {
-    [(vipMayStay, Self.vipMayStayReason), (knownBalancersLost, Self.balancersLostReason)]
   }
 }

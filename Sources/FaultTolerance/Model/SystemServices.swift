@@ -5,199 +5,181 @@ internal import Syntax
 extension SystemModel {
   /// Builds the failure condition of each service, or records why it is unknown.
   func buildServices() {
-    let quorum = lostQuorum(of: 0)
-    let store = formulas.any(of: [quorum] + requiredOverrides.map { lostQuorum(of: $0 + 1) })
-    let ownStore = cluster.datastoreName.map { store in
-      cluster.stated.otherDatastore == nil
-        ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
-    }
-    set(.etcdQuorum, unknown: ownStore ?? missingEtcdFact, store: quorum, access: .never)
+    let mainQuorumLost = lostQuorum(ofClusterAt: 0)
+    let overrideQuorumsLost = requiredOverrides.map { lostQuorum(ofOverride: $0) }
+    let storeDown = formulas.any(of: [mainQuorumLost] + overrideQuorumsLost)
+    recordCondition(
+      of: .etcdQuorum, unknownReason: noEtcdReason ?? missingEtcdFact,
+      storeDown: mainQuorumLost, componentsDown: .never)
+
     let missingServingFact = missingServingFact
     leaseUnreachable = unreachableLease()
     let endpointDown = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
-    set(
-      .apiWrite, unknown: missingServingFact ?? missingFact(of: clientPath),
-      store: store, access: endpointDown)
+    recordCondition(
+      of: .apiWrite, unknownReason: missingServingFact ?? missingFact(of: clientPath),
+      storeDown: storeDown, componentsDown: endpointDown)
+
+    buildClientPathDoubts()
+    buildLeaseHoldingServices(
+      apiStoreDown: storeDown, endpointDown: endpointDown, missingServingFact: missingServingFact)
+
+    recordControlPlaneCondition()
+    recordUnknownMachinesReasons()
+  }
+
+  /// Builds the conditions under which it is unknown whether clients reach the API.
+  private func buildClientPathDoubts() {
     if case .balancers(let known)? = clientPath.knownWorkingBalancers(of: cluster) {
       knownBalancersLost = unreachableCondition(.balancers(known))
+      // A doubt that holds before anything fails would make every answer unknown.
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
     vipMayStay = formulas.any(of: serversThatMayKeepVIP.map { stopsOnRunningNode($0) })
-    let path = ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? endpointDown
-    let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
-    let leaseStore = formulas.any(of: [store] + leases)
-    let missingLeaseFact =
-      missingServingFact ?? missingMemberCount(ofOverrides: cluster.leaseOverrides)
-    set(
-      .nodeHeartbeats, unknown: missingLeaseFact ?? missingFact(of: kubeletClientPath),
-      store: leaseStore, access: path)
-    let schedulers = allStoppedCondition(
-      cluster.schedulers, inventory.schedulers, endpointDown: endpointDown)
-    set(
-      .scheduling, unknown: missingLeaseFact ?? missingFact(of: cluster.schedulers),
-      store: leaseStore, access: schedulers)
-    let managers = allStoppedCondition(
-      cluster.controllerManagers, inventory.controllerManagers, endpointDown: endpointDown)
-    set(
-      .reconciliation, unknown: missingLeaseFact ?? missingFact(of: cluster.controllerManagers),
-      store: leaseStore, access: managers)
-    setControlPlane()
-    noteMachineGaps()
   }
 
-  /// Returns the condition that too few voting members are up. At best, an etcd of unknown size has enough.
-  private func lostQuorum(of position: Int) -> Formula {
-    if position == 0, cluster.datastoreName != nil { return .never }
+  /// Builds the conditions of node heartbeats, scheduling and reconciliation. All three renew Lease
+  /// objects, which `--etcd-servers-overrides` may put in an etcd cluster of their own.
+  ///
+  /// - Parameters:
+  ///   - apiStoreDown: The condition that an etcd cluster that API servers need has lost quorum.
+  ///   - endpointDown: The condition that the control-plane endpoint reaches no API server.
+  ///   - missingServingFact: The reason why the API servers' condition is unknown, if it is.
+  private func buildLeaseHoldingServices(
+    apiStoreDown: Formula, endpointDown: Formula, missingServingFact: String?
+  ) {
+    let kubeletsCutOff =
+      ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? endpointDown
+    let leaseQuorumsLost = cluster.leaseOverrides.map { lostQuorum(ofOverride: $0) }
+    let leaseStoreDown = formulas.any(of: [apiStoreDown] + leaseQuorumsLost)
+    let missingLeaseFact =
+      missingServingFact ?? missingMemberCount(ofOverrides: cluster.leaseOverrides)
+    recordCondition(
+      of: .nodeHeartbeats, unknownReason: missingLeaseFact ?? missingFact(of: kubeletClientPath),
+      storeDown: leaseStoreDown, componentsDown: kubeletsCutOff)
+
+    let schedulersStopped = allStoppedCondition(
+      cluster.schedulers, inventory.schedulers, endpointDown: endpointDown)
+    recordCondition(
+      of: .scheduling, unknownReason: missingLeaseFact ?? missingFact(of: cluster.schedulers),
+      storeDown: leaseStoreDown, componentsDown: schedulersStopped)
+
+    let managersStopped = allStoppedCondition(
+      cluster.controllerManagers, inventory.controllerManagers, endpointDown: endpointDown)
+    recordCondition(
+      of: .reconciliation,
+      unknownReason: missingLeaseFact ?? missingFact(of: cluster.controllerManagers),
+      storeDown: leaseStoreDown, componentsDown: managersStopped)
+  }
+
+  /// Returns the condition that an etcd cluster has too few voting members up.
+  ///
+  /// - Parameter position: An index into `cluster.etcdClusters`, where the main cluster is first.
+  private func lostQuorum(ofClusterAt position: Int) -> Formula {
+    let isMainCluster = position == 0
+    if isMainCluster, cluster.datastoreName != nil { return .never }
+
+    // At best, an etcd cluster of unknown size has enough members that are not in the input.
     let etcd = cluster.etcdClusters[position]
     guard etcd.isComplete else { return .never }
 
     let voters = etcd.members.indices.filter { !etcd.members[$0].isLearner }
-    let down = voters.map { membersDown[position][$0] }
-    return formulas.atLeast(down.count - cluster.membersNeeded(in: etcd) + 1, of: down)
+    let votersDown = voters.map { membersDown[position][$0] }
+    let toleratedFailures = voters.count - cluster.membersNeeded(in: etcd)
+    return formulas.atLeast(toleratedFailures + 1, of: votersDown)
+  }
+
+  /// Returns the condition that one of `cluster.overrides` has too few voting members up.
+  private func lostQuorum(ofOverride index: Int) -> Formula {
+    // The overrides follow the main cluster.
+    lostQuorum(ofClusterAt: index + 1)
   }
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
-  /// quorum. At best, an unknown path reaches every API server.
+  /// quorum.
   func unreachableCondition(_ path: ClientPath) -> Formula {
     switch path {
-    case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
-    case .server(let server): return serversDown[server]
+    case .open(let servers):
+      return formulas.all(of: servers.map { serversDown[$0] })
+
+    case .server(let server):
+      return serversDown[server]
+
     case .balancers(let balancers):
-      return formulas.any(
-        of: [noRouteCondition(balancers)] + strandedVIPConditions(among: balancers))
+      // A working load balancer is of no use while the VIP stays on a broken one.
+      let noRoute = noRouteCondition(balancers)
+      return formulas.any(of: [noRoute] + strandedVIPConditions(among: balancers))
+
     case .unknown(_, through: let balancers):
-      let noBalancer =
+      // At best, an unknown path leads from any of its load balancers to every API server.
+      let allBalancersDown =
         balancers.isEmpty ? .never : formulas.all(of: balancers.map { balancersDown[$0] })
-      return formulas.any(of: [noBalancer, formulas.all(of: serversDown)])
+      let allServersDown = formulas.all(of: serversDown)
+      return formulas.any(of: [allBalancersDown, allServersDown])
     }
   }
 
   /// Returns the condition that each of these load balancers is down or has no working backend.
   func noRouteCondition(_ balancers: [Int]) -> Formula {
-    formulas.all(
-      of: balancers.map { formulas.any(of: [balancersDown[$0], notServingCondition($0)]) })
+    let routesDown = balancers.map { balancer in
+      formulas.any(of: [balancersDown[balancer], allBackendsDown(behind: balancer)])
+    }
+    return formulas.all(of: routesDown)
   }
 
-  private func notServingCondition(_ balancer: Int) -> Formula {
+  /// Returns the condition that every API server behind a load balancer is down.
+  func allBackendsDown(behind balancer: Int) -> Formula {
     formulas.all(of: backends[balancer].map { serversDown[$0] })
   }
 
-  /// Returns the conditions under which a VIP stays on a machine whose proxy cannot serve, because
-  /// no other machine takes it over.
-  private func strandedVIPConditions(among balancers: [Int]) -> [Formula] {
-    let holds = balancers.compactMap { index in
-      cluster.vrrpHold(of: cluster.balancers[index]).map { (index: index, vrrpHold: $0) }
-    }
-    return balancers.compactMap(keptVIP)
-      + holds.compactMap { own in
-        guard !cannotHoldVIP(own.index) else { return nil }
-        let balancer = cluster.balancers[own.index]
-        if cluster.isBareVIP(balancer) { return strandedBareVIP(own, among: holds) }
-        guard own.vrrpHold.onProxyFailure != .givesUp else { return nil }
-        // The machine that was seen with the VIP outranks the one that the priorities suggest.
-        let rivals = holds.filter {
-          $0.index != own.index && $0.vrrpHold.address == own.vrrpHold.address
-            && (own.vrrpHold.yields(to: $0.vrrpHold)
-              || isGone(balancer: own.index) && cluster.isSeenWithVIP(cluster.balancers[$0.index]))
-        }
-        let lost = rivals.map { rival in
-          // A peer whose own proxy is down cannot take over if its priority drops as far.
-          own.vrrpHold.winsVIP(rival.vrrpHold)
-            ? balancersDown[rival.index] : balancerHostsDown[rival.index]
-        }
-        let proxy = inventory.balancers[own.index].map { failed($0) } ?? .never
-        return formulas.all(of: lost + [formulas.any(of: [proxy, notServingCondition(own.index)])])
-      }
-  }
-
-  /// Returns the condition under which keepalived keeps a VIP without a proxy on a node whose API
-  /// server has stopped, because no script notices, or because its weight is too small.
-  private func strandedBareVIP(
-    _ own: (index: Int, vrrpHold: VRRPHold), among holds: [(index: Int, vrrpHold: VRRPHold)]
-  ) -> Formula? {
-    let isBlind = cluster.balancers[own.index].vrrpIgnoresAPIServer
-    guard isBlind || own.vrrpHold.onProxyFailure != .givesUp, let server = backends[own.index].first
-    else { return nil }
-    let rivals = holds.filter { other in
-      guard other.index != own.index, other.vrrpHold.address == own.vrrpHold.address else {
-        return false
-      }
-      return cluster.isSeenWithVIP(cluster.balancers[other.index])
-        || (isBlind
-          ? other.vrrpHold.priority ?? 0 > own.vrrpHold.priority ?? .max
-          : own.vrrpHold.yields(to: other.vrrpHold))
-    }
-    let lost = rivals.map {
-      formulas.any(of: [balancersDown[$0.index], isBlind ? .never : notServingCondition($0.index)])
-    }
-    return formulas.all(of: lost + [stopsOnRunningNode(server)])
-  }
-
-  /// Returns the condition under which kube-vip or Talos keeps the VIP without its API server. Any
-  /// instance may be the holder, unless it is already down.
-  private func keptVIP(_ index: Int) -> Formula? {
-    let balancer = cluster.balancers[index]
-    guard cluster.isBareVIP(balancer), case .kept(let cause) = cluster.vipRelease(of: balancer),
-      let server = backends[index].first, serversDown[server] != .always
-    else { return nil }
-    // Talos renews its lease through the local etcd member, so the VIP leaves if that stops.
-    return cause.value == .talosLease
-      ? failed(inventory.apiServers[server]) : stopsOnRunningNode(server)
-  }
-
-  /// The working API servers whose nodes may hold a VIP without a proxy, and are not known to release it.
-  private var serversThatMayKeepVIP: [Int] {
-    guard cluster.apiServers.count > 1, !cluster.balancers.isEmpty else { return [] }
-    let servers = entryPoint.addressHolders.flatMap { holder -> [Int] in
-      let release = cluster.vipRelease(of: holder)
-      if cluster.isBareVIP(holder) {
-        return release == .unknown ? cluster.apiServers(reachedThrough: holder) : []
-      }
-      let mayBeBare =
-        holder.kind == .kubeVIP || holder.kind == .keepalived && entryPoint.isUncounted
-      return mayBeBare && holder.node == nil && release != .released
-        ? Array(cluster.apiServers.indices) : []
-    }
-    return servers.uniqued.filter { serversDown[$0] != .always }
-  }
-
-  /// Returns the condition that an API server stops serving for another reason than the loss of its node.
-  private func stopsOnRunningNode(_ index: Int) -> Formula {
-    let server = cluster.apiServers[index]
-    guard down(node: server.node) != .always else { return .never }
-    let members = server.servers.members.filter(cluster.etcd.members.indices.contains)
-    let isLocal = members.map { cluster.etcd.members[$0].node } == [server.node]
-    return formulas.any(of: [
-      failed(inventory.apiServers[index]),
-      isLocal ? failed(inventory.members[0][members[0]]) : .never,
-    ])
-  }
-
-  /// Records a service's failure condition, which is its best case if there is a `reason`. `store` is the
-  /// loss of its etcd clusters, and `access` the loss of the components that it needs on the nodes.
-  private func set(_ service: Service, unknown reason: String?, store: Formula, access: Formula) {
-    let own = formulas.any(of: [formulas.any(of: [store, access]), lacksDependency(service)])
-    guard let reason else {
-      failing[service] = .when(own)
+  /// Records a service's failure condition in `failing`.
+  ///
+  /// - Parameters:
+  ///   - service: The service to record.
+  ///   - unknownReason: The missing fact, if any. With one, only the best case is recorded.
+  ///   - storeDown: The condition that one of the service's etcd clusters has lost quorum.
+  ///   - componentsDown: The condition that the components that it needs are down or unreachable.
+  private func recordCondition(
+    of service: Service, unknownReason: String?, storeDown: Formula, componentsDown: Formula
+  ) {
+    let storeOrComponentsDown = formulas.any(of: [storeDown, componentsDown])
+    let serviceDown = formulas.any(of: [storeOrComponentsDown, lacksDependency(service)])
+    guard let unknownReason else {
+      failing[service] = .when(serviceDown)
       return
     }
 
     // If the number of nodes is unknown, one that is not in the input may keep the service up.
     let areNodesKnown = cluster.isControlPlaneComplete && service != .etcdQuorum
-    let bestCase = formulas.any(of: [areNodesKnown ? own : store, downCondition(of: .etcdQuorum)])
-    failing[service] = .unknown(reason, bestCase: bestCase)
+    let certainlyDown = areNodesKnown ? serviceDown : storeDown
+    let bestCase = formulas.any(of: [certainlyDown, downCondition(of: .etcdQuorum)])
+    failing[service] = .unknown(unknownReason, bestCase: bestCase)
   }
 
-  private func setControlPlane() {
+  /// Records the condition of the control plane as a whole. It is down if one of its services is,
+  /// and unknown if one of them is.
+  private func recordControlPlaneCondition() {
+    // A cluster with another datastore, such as k3s with PostgreSQL, has no quorum to lose.
     let hasOtherDatastore = cluster.datastoreName != nil && cluster.stated.otherDatastore != nil
-    let parts = includedServices.filter { $0 != .etcdQuorum || !hasOtherDatastore }
-    let formula = formulas.any(of: parts.map(downCondition))
-    let reason = parts.firstResult { service -> String? in
-      if case .unknown(let reason, _)? = failing[service] { reason } else { nil }
+    let services = includedServices.filter { $0 != .etcdQuorum || !hasOtherDatastore }
+    let anyServiceDown = formulas.any(of: services.map { downCondition(of: $0) })
+
+    for service in services {
+      if case .unknown(let reason, _)? = failing[service] {
+        failing[.controlPlane] = .unknown(reason, bestCase: anyServiceDown)
+        return
+      }
     }
-    failing[.controlPlane] = reason.map { .unknown($0, bestCase: formula) } ?? .when(formula)
+    failing[.controlPlane] = .when(anyServiceDown)
   }
 
+  /// The reason why the model has no etcd cluster, if it has none.
+  private var noEtcdReason: String? {
+    guard let datastore = cluster.datastoreName else { return nil }
+    if cluster.stated.otherDatastore == nil { return "no file says where etcd runs" }
+    return "the datastore is \(datastore), not etcd"
+  }
+
+  /// The missing fact that makes the main etcd cluster's quorum unknown, if there is one.
   private var missingEtcdFact: String? {
     cluster.etcd.isComplete || cluster.datastoreName != nil
       ? nil : "no file gives the number of etcd members"
@@ -212,29 +194,41 @@ extension SystemModel {
     return cluster.apiServers.firstResult(\.unknownEndpointsMessage)
   }
 
+  /// Returns a message about the first of these override clusters whose size is unknown, if any.
   private func missingMemberCount(ofOverrides indices: [Int]) -> String? {
-    let uncounted = indices.map { cluster.overrides[$0] }.first { !$0.isComplete }
-    return uncounted.map { "no file gives the number of members in \($0.title)" }
+    for index in indices where !cluster.overrides[index].isComplete {
+      return "no file gives the number of members in \(cluster.overrides[index].title)"
+    }
+    return nil
   }
 
+  /// Returns the reason why a path to the API servers is unknown, if it is.
   private func missingFact(of path: ClientPath) -> String? {
     if case .unknown(let reason, _) = path { reason } else { nil }
   }
 
-  private func missingFact(of electors: [ControllerInstance]) -> String? {
-    electors.contains { cluster.server(of: $0) == nil && $0.path == .endpoint }
-      ? missingFact(of: clientPath) : nil
+  /// Returns the reason why the path to the API is unknown for one of these instances, if it is.
+  private func missingFact(of instances: [ControllerInstance]) -> String? {
+    // An instance that connects directly to an API server does not depend on the clients' path.
+    let usesEndpoint = instances.contains { cluster.server(of: $0) == nil && $0.path == .endpoint }
+    return usesEndpoint ? missingFact(of: clientPath) : nil
   }
 
-  private func noteMachineGaps() {
-    let main = unknownMachinesReason(of: cluster.etcd)
-    let others = requiredOverrides.compactMap { unknownMachinesReason(of: cluster.overrides[$0]) }
-    let needed = main ?? others.first
+  /// Records why machine failures cannot be counted, if the machine of an etcd member is unknown.
+  private func recordUnknownMachinesReasons() {
+    let mainReason = unknownMachinesReason(of: cluster.etcd)
+    let overrideReason = requiredOverrides.firstResult {
+      unknownMachinesReason(of: cluster.overrides[$0])
+    }
+
+    // `etcdQuorum` is about the main cluster alone. The other services need the overrides too.
     for service in Service.allCases {
-      unknownMachinesReasons[service] = service == .etcdQuorum ? main : needed
+      unknownMachinesReasons[service] =
+        service == .etcdQuorum ? mainReason : mainReason ?? overrideReason
     }
   }
 
+  /// Returns the reason why the machines of an etcd cluster's members are unknown, if they are.
   private func unknownMachinesReason(of etcd: EtcdCluster) -> String? {
     if let gap = cluster.missingFacts(on: .placement).first { return gap.message }
     return etcd.members.contains(where: \.hasUnknownMachine)
@@ -243,9 +237,14 @@ extension SystemModel {
 
   /// The events of the voting members whose machines are unknown, grouped by etcd cluster.
   var unplacedMembers: [[Int]] {
-    ([0] + requiredOverrides.map { $0 + 1 }).map { position in
-      zip(cluster.etcdClusters[position].members, inventory.members[position])
-        .filter(\.0.hasUnknownMachine).map(\.1)
+    // In `etcdClusters`, the main cluster is first and the overrides follow.
+    let requiredClusters = [0] + requiredOverrides.map { $0 + 1 }
+
+    return requiredClusters.map { position in
+      let members = cluster.etcdClusters[position].members
+      return zip(members, inventory.members[position]).compactMap { member, event in
+        member.hasUnknownMachine ? event : nil
+      }
     }
   }
 }
@@ -259,7 +258,8 @@ extension Cluster {
   /// Returns the number of voting members that must be up. That is the quorum, except that two nodes with
   /// fencing keep running on one (OpenShift's two-node topology).
   package func membersNeeded(in etcd: EtcdCluster) -> Int {
-    let isFenced = etcd.name == nil && etcd.voters.count == 2 && stated.fencing != nil
+    let isMainCluster = etcd.name == nil
+    let isFenced = isMainCluster && etcd.voters.count == 2 && stated.fencing != nil
     return isFenced ? 1 : etcd.quorum
   }
 }

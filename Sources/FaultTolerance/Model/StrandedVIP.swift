@@ -1,0 +1,153 @@
+internal import ClusterModel
+internal import Reliability
+internal import Syntax
+
+/// A load balancer that takes part in a VRRP election.
+private struct VRRPCandidate {
+  /// The index in `Cluster.balancers`.
+  let balancer: Int
+  let hold: VRRPHold
+
+  /// Returns whether `other` is another load balancer that can hold the same VIP.
+  func competes(with other: VRRPCandidate) -> Bool {
+    other.balancer != balancer && other.hold.address == hold.address
+  }
+}
+
+/// The conditions under which a VIP is stranded: it stays on a running machine that cannot serve
+/// requests, so that clients are cut off although other machines could serve them.
+extension SystemModel {
+  /// Returns a condition for each way in which one of these load balancers can strand the VIP.
+  func strandedVIPConditions(among balancers: [Int]) -> [Formula] {
+    // kube-vip and Talos elect the holder with a lease.
+    var conditions = balancers.compactMap { strandedLeasedVIP(on: $0) }
+
+    // keepalived elects it by VRRP priority, so the outcome depends on the other candidates.
+    var candidates: [VRRPCandidate] = []
+    for balancer in balancers {
+      guard let hold = cluster.vrrpHold(of: cluster.balancers[balancer]) else { continue }
+      candidates.append(VRRPCandidate(balancer: balancer, hold: hold))
+    }
+    for holder in candidates where !cannotHoldVIP(holder.balancer) {
+      let condition =
+        cluster.isBareVIP(cluster.balancers[holder.balancer])
+        ? strandedBareVIP(on: holder, among: candidates)
+        : strandedProxyVIP(on: holder, among: candidates)
+      if let condition { conditions.append(condition) }
+    }
+    return conditions
+  }
+
+  /// Returns the condition under which keepalived keeps the VIP on a machine whose proxy cannot
+  /// serve, or `nil` if that machine always releases it.
+  private func strandedProxyVIP(on holder: VRRPCandidate, among candidates: [VRRPCandidate])
+    -> Formula?
+  {
+    guard holder.hold.onProxyFailure != .givesUp else { return nil }
+
+    // The holder keeps the VIP only if every peer that would take it is out of the election.
+    var rivalsOut: [Formula] = []
+    for peer in candidates where holder.competes(with: peer) {
+      // The machine that was seen with the VIP outranks the one that the priorities suggest.
+      let hasAlreadyTakenOver =
+        isGone(balancer: holder.balancer) && cluster.isSeenWithVIP(cluster.balancers[peer.balancer])
+      guard holder.hold.yields(to: peer.hold) || hasAlreadyTakenOver else { continue }
+
+      // A peer whose own proxy is down cannot take over if its priority drops as far.
+      let needsWorkingProxy = holder.hold.winsVIP(peer.hold)
+      rivalsOut.append(
+        needsWorkingProxy ? balancersDown[peer.balancer] : balancerHostsDown[peer.balancer])
+    }
+
+    let holderCannotServe = formulas.any(of: [
+      processFailed(ofBalancer: holder.balancer), allBackendsDown(behind: holder.balancer),
+    ])
+    return formulas.all(of: rivalsOut + [holderCannotServe])
+  }
+
+  /// Returns the condition under which keepalived keeps a VIP without a proxy on a node whose API
+  /// server has stopped, or `nil` if that node always releases it.
+  private func strandedBareVIP(on holder: VRRPCandidate, among candidates: [VRRPCandidate])
+    -> Formula?
+  {
+    // The VIP can stay if no track script notices, or if the script only lowers the priority.
+    let ignoresAPIServer = cluster.balancers[holder.balancer].vrrpIgnoresAPIServer
+    let staysInElection = ignoresAPIServer || holder.hold.onProxyFailure != .givesUp
+    guard staysInElection, let localServer = backends[holder.balancer].first else { return nil }
+
+    // The holder keeps the VIP only if every peer that would take it is out of the election.
+    var rivalsOut: [Formula] = []
+    for peer in candidates where holder.competes(with: peer) {
+      // If no script notices, no priority drops. An unknown priority is assumed not to win.
+      let hasHigherPriority = (peer.hold.priority ?? 0) > (holder.hold.priority ?? .max)
+      let winsElection = ignoresAPIServer ? hasHigherPriority : holder.hold.yields(to: peer.hold)
+      guard winsElection || cluster.isSeenWithVIP(cluster.balancers[peer.balancer]) else {
+        continue
+      }
+
+      // If scripts track the API servers, a peer also drops out when its own one stops.
+      let peerCheckFails = ignoresAPIServer ? .never : allBackendsDown(behind: peer.balancer)
+      rivalsOut.append(formulas.any(of: [balancersDown[peer.balancer], peerCheckFails]))
+    }
+    return formulas.all(of: rivalsOut + [stopsOnRunningNode(localServer)])
+  }
+
+  /// Returns the condition under which kube-vip or Talos keeps the VIP on a node whose API server
+  /// has stopped, or `nil` if this load balancer is not known to do so.
+  private func strandedLeasedVIP(on index: Int) -> Formula? {
+    let balancer = cluster.balancers[index]
+    guard cluster.isBareVIP(balancer), case .kept(let cause) = cluster.vipRelease(of: balancer)
+    else { return nil }
+
+    // Any instance may be the holder, unless its API server is already down.
+    guard let localServer = backends[index].first, serversDown[localServer] != .always else {
+      return nil
+    }
+
+    // Talos renews its lease through the local etcd member, so the VIP leaves if that stops.
+    if cause.value == .talosLease { return failed(inventory.apiServers[localServer]) }
+    return stopsOnRunningNode(localServer)
+  }
+
+  /// The working API servers whose nodes may hold a VIP without a proxy, and are not known to
+  /// release it.
+  var serversThatMayKeepVIP: [Int] {
+    guard cluster.apiServers.count > 1, !cluster.balancers.isEmpty else { return [] }
+
+    var servers: [Int] = []
+    for holder in entryPoint.addressHolders {
+      let release = cluster.vipRelease(of: holder)
+      if cluster.isBareVIP(holder) {
+        // A VIP that is known to stay is a certain outage, which `strandedVIPConditions` covers.
+        if release == .unknown { servers += cluster.apiServers(reachedThrough: holder) }
+        continue
+      }
+
+      // An entry without a node may stand for an instance on every control-plane node.
+      let isUncountedKeepalived = holder.kind == .keepalived && entryPoint.isUncounted
+      let mayLackProxy = holder.kind == .kubeVIP || isUncountedKeepalived
+      if mayLackProxy, holder.node == nil, release != .released {
+        servers += cluster.apiServers.indices
+      }
+    }
+    return servers.uniqued.filter { serversDown[$0] != .always }
+  }
+
+  /// Returns the condition that an API server stops serving while its node stays up.
+  func stopsOnRunningNode(_ index: Int) -> Formula {
+    let server = cluster.apiServers[index]
+    guard down(node: server.node) != .always else { return .never }
+
+    let processFailed = failed(inventory.apiServers[index])
+
+    // An API server that lists only its local etcd member, as with kubeadm, stops with that member.
+    let members = cluster.etcd.members
+    let listedMembers = server.servers.members.filter(members.indices.contains)
+    let listsOnlyLocalMember =
+      listedMembers.count == 1 && members[listedMembers[0]].node == server.node
+    let mainMemberEvents = inventory.members[0]
+    let memberFailed = listsOnlyLocalMember ? failed(mainMemberEvents[listedMembers[0]]) : .never
+
+    return formulas.any(of: [processFailed, memberFailed])
+  }
+}
