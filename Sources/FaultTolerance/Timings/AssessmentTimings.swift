@@ -18,18 +18,23 @@ extension Assessment {
     }
   }
 
-  /// The etcd leader election time. With fewer than three voting members, losing the leader loses
-  /// quorum.
+  /// The time for which etcd has no leader after its leader crashes.
   private var etcdElection: FailoverTime {
-    let voters = cluster.etcd.voters.count
-    let members = cluster.invocations(of: .etcd)
-    guard cluster.etcd.isComplete, voters >= 3, let elections = cluster.etcdElections,
-      elections.count >= members.count, let timing = commonValue(elections), !timing.isAssumed
+    // With fewer than three voting members, losing the leader loses quorum.
+    let voterCount = cluster.etcd.voters.count
+    guard cluster.etcd.isComplete, voterCount >= 3 else { return .unknown }
+
+    // The calculation needs the same timings on every member. One whose timings etcd rejects is
+    // missing from `etcdElections`.
+    guard let memberTimings = cluster.etcdElections,
+      memberTimings.count >= cluster.invocations(of: .etcd).count,
+      let timing = commonValue(memberTimings), !timing.isAssumed
     else { return .unknown }
 
     return FailoverTime(
       earliestSeconds: timing.earliestSeconds,
-      meanSeconds: timing.meanSeconds(survivors: voters - 1), latestSeconds: timing.latestSeconds)
+      meanSeconds: timing.meanSeconds(survivors: voterCount - 1),
+      latestSeconds: timing.latestSeconds)
   }
 
   /// The time until an API server switches etcd members. It notices a closed connection at once,
@@ -37,6 +42,7 @@ extension Assessment {
   /// storagebackend/factory/etcd3.go `keepaliveTime`, `keepaliveTimeout`).
   static let memberTimeout = FailoverTime(earliestSeconds: 0, latestSeconds: 40)
 
+  /// The `memberTimeout`, if every API server is known to list another etcd member to switch to.
   private var etcdEndpointFailover: FailoverTime {
     let lists = cluster.apiServers.map(\.servers)
     guard cluster.isControlPlaneComplete, !lists.isEmpty,
@@ -48,49 +54,73 @@ extension Assessment {
     return Self.memberTimeout
   }
 
-  /// The time until a failed API server leaves the `kubernetes` Service. Each server renews its 15
-  /// s lease every 10 s, and removes expired ones at the same time (pkg/controlplane/instance.go
-  /// `DefaultEndpointReconcilerTTL`, `…Interval`).
+  /// The time until a failed API server leaves the endpoints of the `kubernetes` Service.
   private var kubernetesEndpointRemoval: FailoverTime {
-    let servers = cluster.apiServers.count
-    guard cluster.isControlPlaneComplete, servers > 1 else { return .unknown }
-    for invocation in cluster.invocations(of: .apiServer) {
-      guard invocation.text("endpoint-reconciler-type", default: "lease").value == "lease" else {
-        return .unknown
-      }
+    let serverCount = cluster.apiServers.count
+    guard cluster.isControlPlaneComplete, serverCount > 1 else { return .unknown }
+    let allUseLeases = cluster.invocations(of: .apiServer).allSatisfy { invocation in
+      invocation.text("endpoint-reconciler-type", default: "lease").value == "lease"
     }
-    // On average the lease has 10 s left, and the first peer reconciles 10/n s after it expires.
+    guard allUseLeases else { return .unknown }
+
+    // Once per interval, each API server renews its own lease and removes the expired ones
+    // (pkg/controlplane/instance.go `DefaultEndpointReconcilerTTL`, `…Interval`).
+    let leaseSeconds = 15.0
+    let intervalSeconds = 10.0
+
+    // On average the failure comes halfway between two renewals. The more peers there are, the
+    // sooner one of them reconciles after the expiry.
+    let meanRemainingLease = leaseSeconds - intervalSeconds / 2
+    let meanWaitForPeer = intervalSeconds / Double(serverCount)
     return FailoverTime(
-      earliestSeconds: 5, meanSeconds: 10 + 10 / Double(servers), latestSeconds: 25)
+      earliestSeconds: leaseSeconds - intervalSeconds,
+      meanSeconds: meanRemainingLease + meanWaitForPeer,
+      latestSeconds: leaseSeconds + intervalSeconds)
   }
 
-  /// Returns the time until a failed node is NotReady. A kubelet renews its lease every 10 s, and the
-  /// controller manager checks once per monitor period.
+  /// Returns the time until a failed node is NotReady.
+  ///
+  /// - Parameter defaultGrace: The default `--node-monitor-grace-period` in seconds, if it is known.
   func nodeToNotReady(defaultGrace: Int64?) -> FailoverTime {
+    // A kubelet renews its lease at this interval, in seconds.
+    let renewInterval = 10.0
+
+    // Any controller manager may be the leader, so all must have the same settings.
     let managers = cluster.invocations(of: .controllerManager)
-    guard let grace = commonValue(managers.map { graceSeconds($0, defaultGrace) }),
-      let period = commonValue(managers.map { Self.seconds($0, "node-monitor-period", 5) }),
-      grace >= 10
-    else { return .unknown }
+    let gracePeriods = managers.map { graceSeconds(of: $0, default: defaultGrace) }
+    guard let grace = commonValue(gracePeriods), grace >= renewInterval else { return .unknown }
+    let monitorPeriods = managers.map {
+      Self.seconds(ofFlag: "node-monitor-period", in: $0, default: 5)
+    }
+    guard let monitorPeriod = commonValue(monitorPeriods) else { return .unknown }
+
+    // The grace period starts at the last renewal, up to one interval before the failure. The
+    // controller manager notices its end at the next check, up to one monitor period later.
     return FailoverTime(
-      earliestSeconds: grace - 10, meanSeconds: grace - 5 + period / 2,
-      latestSeconds: grace + period)
+      earliestSeconds: grace - renewInterval,
+      meanSeconds: grace - renewInterval / 2 + monitorPeriod / 2,
+      latestSeconds: grace + monitorPeriod)
   }
 
   /// The seconds for which pods tolerate an unreachable node by default; `nil` if unknown.
   var tolerationSeconds: Double? {
-    let tolerations = cluster.invocations(of: .apiServer).map { invocation in
-      invocation.value("default-unreachable-toleration-seconds", default: 300) {
-        GoInt.parse($0).map { Double($0) }
-      }.value
+    let flag = "default-unreachable-toleration-seconds"
+    let tolerations = cluster.invocations(of: .apiServer).map { invocation -> Double? in
+      let toleration = invocation.value(flag, default: 300) { text in
+        GoInt.parse(text).map { Double($0) }
+      }
+      return toleration.value
     }
-    return commonValue(tolerations).flatMap { $0 >= 0 ? $0 : nil }
+
+    // Any API server may admit a pod and add the toleration, so all must have the same value.
+    guard let seconds = commonValue(tolerations), seconds >= 0 else { return nil }
+    return seconds
   }
 
   /// Returns the time until a failed node's pods are evicted, which is when their toleration runs out.
   func nodeToEviction(defaultGrace: Int64?) -> FailoverTime {
-    tolerationSeconds.map { nodeToNotReady(defaultGrace: defaultGrace).delayed(by: $0...$0) }
-      ?? .unknown
+    guard let toleration = tolerationSeconds else { return .unknown }
+    return nodeToNotReady(defaultGrace: defaultGrace).delayed(by: toleration...toleration)
   }
 
   /// Returns the value that all share, or `nil` if one is unknown or differs.
@@ -99,18 +129,24 @@ extension Assessment {
     return values.allSatisfy { $0 == first } ? first : nil
   }
 
-  private func graceSeconds(_ invocation: Invocation, _ standard: Int64?) -> Double? {
+  /// Returns a controller manager's `--node-monitor-grace-period` in seconds, or `nil` if it is unknown.
+  private func graceSeconds(of invocation: Invocation, default defaultSeconds: Int64?) -> Double? {
     let flag = "node-monitor-grace-period"
-    if standard == nil, invocation.flag(flag) == nil { return nil }
-    return Self.seconds(invocation, flag, Double(standard ?? 0))
+    if defaultSeconds == nil, invocation.flag(flag) == nil { return nil }
+
+    // Without a default the flag is set, so the zero is never used.
+    return Self.seconds(ofFlag: flag, in: invocation, default: Double(defaultSeconds ?? 0))
   }
 
+  /// Returns the value of a Go duration flag in seconds, or `nil` if it is unknown or invalid.
   private static func seconds(
-    _ invocation: Invocation, _ flag: String, _ standard: Double
+    ofFlag flag: String, in invocation: Invocation, default defaultSeconds: Double
   ) -> Double? {
-    invocation.value(flag, default: standard) { text in
-      (try? GoDuration.parse(text).get()).map { Double($0) / Double(LeaseTimings.second) }
-    }.value
+    let seconds = invocation.value(flag, default: defaultSeconds) { text -> Double? in
+      guard let nanoseconds = try? GoDuration.parse(text).get() else { return nil }
+      return Double(nanoseconds) / Double(LeaseTimings.second)
+    }
+    return seconds.value
   }
 }
 
@@ -121,21 +157,33 @@ extension Cluster {
     flagSets.contains(where: \.isInstalledConfig) ? nil : managingTool
   }
 
-  /// Returns the defaults of a component that its units or pods keep, although the installer has others.
+  /// Returns the flags, with their values, for which a component runs with its own default although
+  /// its installer would set another value. That happens if the input has its units or pods.
   package func defaultsUnlikeInstaller(of component: Component) -> [(key: String, value: String)] {
     switch component {
-    case .etcd where defaultEtcdTiming != etcdDefaultsOfInstaller ?? .etcd:
-      defaultEtcdTiming.flags
-    case .controllerManager where managingTool == .kubespray && installerWithDefaults == nil:
-      defaultNodeGracePeriod.map { [("node-monitor-grace-period", "\($0)s")] } ?? []
-    default: []
+    case .etcd:
+      let installerTiming = etcdDefaultsOfInstaller ?? .etcd
+      return defaultEtcdTiming == installerTiming ? [] : defaultEtcdTiming.flags
+
+    case .controllerManager:
+      // kubespray is the only installer that is known to set a grace period.
+      let ignoresKubesprayDefault = managingTool == .kubespray && installerWithDefaults == nil
+      guard ignoresKubesprayDefault, let graceSeconds = defaultNodeGracePeriod else { return [] }
+      return [("node-monitor-grace-period", "\(graceSeconds)s")]
+
+    default:
+      return []
     }
   }
 
   /// The default `--node-monitor-grace-period` in seconds; `nil` if the version is unknown
   /// (pkg/controller/nodelifecycle/config/v1alpha1/defaults.go).
   package var defaultNodeGracePeriod: Int64? {
+    // kubespray sets the flag itself, whatever the version.
     if installerWithDefaults == .kubespray { return 40 }
-    return version.map { $0 >= KubernetesVersion(major: 1, minor: 32, patch: nil) ? 50 : 40 }
+
+    // Kubernetes 1.32 raised the default.
+    guard let version else { return nil }
+    return version >= KubernetesVersion(major: 1, minor: 32, patch: nil) ? 50 : 40
   }
 }

@@ -35,13 +35,22 @@ struct ElectionTiming: Hashable {
   /// The worst case without a split vote. Each failed round can add as much again.
   var latestSeconds: Double { seconds(ticks: 2 * ticks - 1) }
 
-  /// Returns the mean of the survivors' shortest timeout, minus the mean age of the last heartbeat.
+  /// Returns the mean time until the first of the surviving members starts an election.
   func meanSeconds(survivors: Int) -> Double {
-    let waits = (1..<ticks).reduce(0.0) { sum, passed in
-      let share = 1 - Double(passed) / Double(ticks)
-      return sum + (0..<survivors).reduce(1.0) { power, _ in power * share }
+    // Each survivor waits `ticks` plus a random number of extra ticks. The mean of the smallest
+    // such number is the sum, over every n, of the probability that all have drawn at least n.
+    var meanExtraTicks = 0.0
+    for extraTicks in 1..<ticks {
+      let probabilityThatOneWaits = 1 - Double(extraTicks) / Double(ticks)
+      var probabilityThatAllWait = 1.0
+      for _ in 0..<survivors { probabilityThatAllWait *= probabilityThatOneWaits }
+      meanExtraTicks += probabilityThatAllWait
     }
-    return Double(heartbeatMilliseconds) * (Double(ticks) + waits - 1) / 1000
+
+    // On average the last heartbeat is half a tick old at the crash, and the first tick comes half
+    // a tick after that heartbeat. Together they take one tick off the wait.
+    let meanTicks = Double(ticks) + meanExtraTicks - 1
+    return Double(heartbeatMilliseconds) * meanTicks / 1000
   }
 
   private func seconds(ticks: Int) -> Double {

@@ -7,14 +7,16 @@ extension Cluster {
   var etcdElections: [ElectionTiming]? {
     guard stated.otherDatastore == nil else { return [] }
 
+    // Without a command line in the input, the members are assumed to run with the defaults.
     let members = invocations(of: .etcd)
     guard !members.isEmpty else { return [ElectionTiming(defaultEtcdTiming)] }
     guard !members.contains(where: hasUnknownEtcdTiming) else { return nil }
 
     // A member with timings that etcd rejects does not start, and another finding reports that.
     let elections = members.compactMap(election)
-    guard elections.isEmpty else { return elections }
+    if !elections.isEmpty { return elections }
 
+    // No member starts, so the defaults stand in for the timings that they will have once fixed.
     var fallback = ElectionTiming(defaultEtcdTiming)
     fallback.isAssumed = true
     return [fallback]
@@ -40,18 +42,21 @@ extension Cluster {
 
   /// The timings that apply unless a flag sets them.
   package var defaultEtcdTiming: EtcdTiming.Defaults {
-    invocations(of: .etcd).first.map(etcdDefaults) ?? etcdDefaultsOfInstaller ?? .etcd
+    if let member = invocations(of: .etcd).first { return etcdDefaults(of: member) }
+    return etcdDefaultsOfInstaller ?? .etcd
   }
 
   /// The timings that the installer gives etcd; `nil` if it is unknown, or sets none.
   var etcdDefaultsOfInstaller: EtcdTiming.Defaults? {
     switch managingTool {
+    // k3s and RKE2 configure only their embedded etcd.
     case .k3s, .rke2: etcd.topology?.value == .external ? nil : .rancher
     case .kubespray: .kubespray
     default: formats.contains(.rke) ? .rancher : nil
     }
   }
 
+  /// Returns the timings that apply to a member unless its flags set them: etcd's or the installer's.
   private func etcdDefaults(of member: Invocation) -> EtcdTiming.Defaults {
     // A unit or a pod shows every flag that its installer has set.
     let showsEveryFlag = member.layers.contains { flagSets[$0].isInstalledConfig }
@@ -74,24 +79,30 @@ extension Cluster {
     return election
   }
 
+  /// Returns whether a member may have a heartbeat interval or an election timeout that haplan could
+  /// not read.
   private func hasUnknownEtcdTiming(_ member: Invocation) -> Bool {
-    let hasUnresolvedValue = [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag].contains { name in
-      member.flag(name).map { $0.flag.text == nil } ?? false
+    // A flag without text is set, but its value is unresolved.
+    for name in [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag] {
+      if let setting = member.flag(name), setting.flag.text == nil { return true }
     }
-    if hasUnresolvedValue { return true }
 
+    // A hidden value is assumed to be the installer's, if the installer is known to set one.
     return hidesElectionTimeout(member) && etcdDefaultsOfInstaller == nil
   }
 
   /// Returns whether a command line may set the election timeout in a place that haplan could not read,
   /// such as an unresolved `$ETCD_OPTS` or a config file that is not in the input.
   private func hidesElectionTimeout(_ member: Invocation) -> Bool {
+    // With a config file, etcd ignores all other flags.
     if member.flag("config-file") != nil { return !member.hasConfigurationFile }
     guard member.flag(EtcdTiming.electionFlag) == nil else { return false }
 
-    return member.layers.map { flagSets[$0] }.contains { set in
-      let isCommand = [.commandLine, .argumentList].contains(set.style)
-      return isCommand && set.absence != .isDefault
+    return member.layers.contains { layer in
+      let flagSet = flagSets[layer]
+      let isCommand = [.commandLine, .argumentList].contains(flagSet.style)
+      let mayHaveMoreFlags = flagSet.absence != .isDefault
+      return isCommand && mayHaveMoreFlags
     }
   }
 }

@@ -22,23 +22,34 @@ package struct FailoverModel {
     elections = cluster.etcdElections
     listsSeveralMembers = cluster.etcdServerLists.contains(where: \.hasSeveralMembers)
 
-    let instances = [
-      (Component.controllerManager, cluster.controllerManagers), (.scheduler, cluster.schedulers),
-    ]
-    componentsUsingEndpoint = instances.compactMap { component, instances in
-      let usesEndpoint = instances.contains { $0.path == .endpoint && $0.remoteAPIServer == nil }
-      return usesEndpoint ? component : nil
+    componentsUsingEndpoint = []
+    if cluster.controllerManagers.contains(where: Self.usesEndpoint) {
+      componentsUsingEndpoint.append(.controllerManager)
     }
+    if cluster.schedulers.contains(where: Self.usesEndpoint) {
+      componentsUsingEndpoint.append(.scheduler)
+    }
+  }
+
+  /// Returns whether an instance connects to the control-plane endpoint, and not to one API server.
+  private static func usesEndpoint(_ instance: ControllerInstance) -> Bool {
+    instance.path == .endpoint && instance.remoteAPIServer == nil
   }
 
   // MARK: Guesses
 
   /// The facts that the input leaves open. The model assumes the quicker alternative for each.
   var guesses: [Assumption] {
-    let guessesPath = cluster.stated.guesses.contains { $0.value == .currentKubespray }
-    let guessesLists =
-      !listsSeveralMembers && cluster.etcdServerLists.contains(where: \.mayHaveSeveralMembers)
-    return (guessesPath ? [.currentKubespray] : []) + (guessesLists ? [.oneListedMember] : [])
+    var guesses: [Assumption] = []
+
+    // kubespray's release decides whether the components connect through the endpoint.
+    if cluster.stated.guesses.contains(where: { $0.value == .currentKubespray }) {
+      guesses.append(.currentKubespray)
+    }
+    if !listsSeveralMembers, cluster.etcdServerLists.contains(where: \.mayHaveSeveralMembers) {
+      guesses.append(.oneListedMember)
+    }
+    return guesses
   }
 
   /// Whether the API servers list one member now, and several once their faulty lists are fixed.
@@ -46,7 +57,8 @@ package struct FailoverModel {
     !listsSeveralMembers && cluster.etcd.voters.count > 1 && !cluster.faultyEtcdLists.isEmpty
   }
 
-  /// The model if every guess is wrong and every list is fixed. Timings are safe only if they are here too.
+  /// The model if every guess is wrong and every faulty `--etcd-servers` list is fixed, both of which
+  /// lengthen the stalls. Lease timings are safe only if they are safe in this model too.
   var worstCase: FailoverModel {
     var model = self
     let guesses = guesses
@@ -62,10 +74,14 @@ package struct FailoverModel {
     var waits = TakeoverWaits()
     let sharedFailure = cluster.failureSharedWithEtcd
 
+    // One failure may take down etcd's leader together with the component's.
     if sharedFailure != .none {
       waits.etcdElection = elections?.map(\.latestSeconds).max() ?? 0
     }
+
+    // The standby's API server keeps sending requests to that member if it lists it.
     waits.includesDeadMember = listsSeveralMembers && sharedFailure == .stated
+
     if componentsUsingEndpoint.contains(component) {
       waits.loadBalancer = assessment.reconnectionSeconds
     }
@@ -79,15 +95,19 @@ package struct FailoverModel {
 
   /// The stalls that etcd causes for every client of the API. They omit an election of unknown length.
   package var etcdStalls: [Stall] {
-    let timeout = elections?.map(\.timeoutMilliseconds).max()
-    let election = timeout.map { Stall.etcdElection(timeoutMilliseconds: $0) }
-    return [listsSeveralMembers ? .deadMember : nil, election].compactMap(\.self)
+    var stalls: [Stall] = []
+    if listsSeveralMembers { stalls.append(.deadMember) }
+    if let longestTimeout = elections?.map(\.timeoutMilliseconds).max() {
+      stalls.append(.etcdElection(timeoutMilliseconds: longestTimeout))
+    }
+    return stalls
   }
 
   /// Returns every stall that the leaders of these components have to outlast.
   func stalls(of components: [Component]) -> [Stall] {
     var stalls = etcdStalls
 
+    // Behind a load balancer, renewals can go to a failed API server until it is marked down.
     if components.contains(where: componentsUsingEndpoint.contains) {
       let detections = assessment.backendChecks.compactMap { $0?.detection }
       stalls.append(.healthCheck(detectionMilliseconds: detections.max()))
@@ -102,22 +122,30 @@ package struct FailoverModel {
   }
 
   /// Whether the loss of a listed etcd member can restart a healthy controller manager or scheduler.
-  ///
-  /// If that member was etcd's leader, one more request hangs after the dead member is dropped: until
-  /// half the renew deadline has passed, or for 5 s and two election timeouts (etcd's `ReqTimeout`).
   package var memberLossMayRestartLeaders: Bool {
-    let replicas = Component.electing.flatMap { assessment.replicaTimings(of: $0) ?? [.standard] }
-    return replicas.contains(where: memberLossMayRestartLeader)
+    // Unknown lease timings are assumed to be the defaults.
+    let replicaTimings = Component.electing.flatMap { component in
+      assessment.replicaTimings(of: component) ?? [.standard]
+    }
+    return replicaTimings.contains(where: memberLossMayRestartLeader)
   }
 
   /// Returns whether the loss of a listed etcd member can restart a leader that has these timings.
   package func memberLossMayRestartLeader(with timings: LeaseTimings) -> Bool {
     guard listsSeveralMembers else { return false }
 
-    let timeout = elections?.map(\.timeoutMilliseconds).max() ?? EtcdTiming.maximumElectionTimeout
-    let forwardedWrite = 5 + 2 * Double(timeout) / 1000
-    let deadline = Double(timings.renewDeadline) / Double(LeaseTimings.second)
-    return deadline <= Double(Stall.deadMemberSeconds) + min(deadline / 2, forwardedWrite)
+    // etcd gives up on a request after 5 s plus two election timeouts (`ReqTimeout`).
+    let electionMilliseconds =
+      elections?.map(\.timeoutMilliseconds).max() ?? EtcdTiming.maximumElectionTimeout
+    let etcdTimeoutSeconds = 5 + 2 * Double(electionMilliseconds) / 1000
+
+    // client-go gives up on it after half the renew deadline.
+    let renewSeconds = Double(timings.renewDeadline) / Double(LeaseTimings.second)
+    let clientTimeoutSeconds = renewSeconds / 2
+
+    // If the member was etcd's leader, one more request hangs after the API server has dropped it.
+    let hungRequestSeconds = min(clientTimeoutSeconds, etcdTimeoutSeconds)
+    return renewSeconds <= Double(Stall.deadMemberSeconds) + hungRequestSeconds
   }
 }
 
@@ -145,21 +173,29 @@ extension Cluster {
     case stated
   }
 
+  /// The evidence that one failure can take down both a voting etcd member and a controller manager
+  /// or scheduler, whose standby then has to wait for etcd too.
   fileprivate var failureSharedWithEtcd: SharedFailure {
     guard placement(of: etcd) == .external else { return .stated }
 
-    let hosts = (controllerManagers + schedulers).map(\.node).uniqued
-    let hasMemberOnHost = etcd.voters.contains { $0.node != nil && hosts.contains($0.node) }
-    if hasMemberOnHost { return .stated }
+    let controllerNodes = (controllerManagers + schedulers).map(\.node).uniqued
+    let sharesNode = etcd.voters.contains { $0.node != nil && controllerNodes.contains($0.node) }
+    if sharesNode { return .stated }
 
-    // If the members are unknown, nothing is known about their failure domains either.
-    let memberDomains =
+    // Unknown members count as one member whose failure domains are unknown.
+    let domainsOfEachMember: [[FailureDomain]] =
       etcd.voters.isEmpty ? [[]] : etcd.voters.map { places($0.domains, on: $0.node) }
-    let evidence = hosts.flatMap { host in
-      memberDomains.map { Self.sharedFailure(places([], on: host), $0) }
+
+    var strongestEvidence = SharedFailure.none
+    for node in controllerNodes {
+      let nodeDomains = places([], on: node)
+      for memberDomains in domainsOfEachMember {
+        let evidence = Self.sharedFailure(nodeDomains, memberDomains)
+        if evidence == .stated { return .stated }
+        if evidence == .possible { strongestEvidence = .possible }
+      }
     }
-    if evidence.contains(.stated) { return .stated }
-    return evidence.contains(.possible) ? .possible : .none
+    return strongestEvidence
   }
 
   /// Returns the evidence that two machines are in one failure domain.
@@ -172,6 +208,7 @@ extension Cluster {
       let secondNames = second.filter { $0.level == level }.flatMap(\.names)
 
       if firstNames.contains(where: secondNames.contains) { return .stated }
+      // A machine without a domain of this type may be in the same one as the other machine.
       if firstNames.isEmpty || secondNames.isEmpty { evidence = .possible }
     }
     return evidence
@@ -180,7 +217,8 @@ extension Cluster {
   /// The etcd endpoints of each API server, or those that all share if the nodes are unknown.
   fileprivate var etcdServerLists: [EtcdServers] {
     guard stated.otherDatastore == nil else { return [] }
-    return (commonAPIServer.map { [$0] } ?? apiServers).map(\.servers)
+    if let commonAPIServer { return [commonAPIServer.servers] }
+    return apiServers.map(\.servers)
   }
 }
 

@@ -18,6 +18,11 @@ package enum Stall: Sendable, Hashable {
   /// timeout into TCP_USER_TIMEOUT, and no flag changes it (apiserver storagebackend/factory/etcd3.go).
   package static let deadMemberSeconds: Int64 = 10
 
+  /// The shortest renew deadline in seconds that leaves room for a slow request.
+  private static let slowRequestRenewSeconds: Int64 = 3
+
+  private static let nanosecondsPerMillisecond: Int64 = 1_000_000
+
   /// The risk that remains with a renew deadline that outlasts only the dead member, as a clause.
   package static let restartAfterLeaderLoss =
     "the controller manager and the scheduler may still restart if etcd's leader loses power, as they "
@@ -25,34 +30,51 @@ package enum Stall: Sendable, Hashable {
 
   /// The shortest renew deadline in whole seconds that haplan chooses for this stall.
   var safeRenewSeconds: Int64 {
-    func roundedUp(milliseconds: Int64) -> Int64 { milliseconds.saturatingAdd(999) / 1000 }
+    // After a stall, the leader still needs time for its request.
+    let marginSeconds: Int64 = 1
 
-    return switch self {
-    // Followers wait up to two timeouts, and the leader then needs time for its request.
-    case .etcdElection(let timeout): roundedUp(milliseconds: 2 * timeout) + 1
-    case .deadMember: Self.deadMemberSeconds + 1
-    case .healthCheck(let detection?): roundedUp(milliseconds: detection)
-    // Nothing shows that a deadline below the default would be safe.
-    case .healthCheck(nil): LeaseTimings.standard.renewDeadline / LeaseTimings.second
-    // A request times out after half the renew deadline.
-    case .webhooks(_, let seconds): Int64(seconds).saturatingMultiply(2).saturatingAdd(1)
-    case .slowRequest: 3
+    switch self {
+    case .etcdElection(let timeout):
+      // Followers wait up to two election timeouts before they start an election.
+      return Self.secondsRoundedUp(milliseconds: 2 * timeout) + marginSeconds
+    case .deadMember:
+      return Self.deadMemberSeconds + marginSeconds
+    case .healthCheck(let detection?):
+      return Self.secondsRoundedUp(milliseconds: detection)
+    case .healthCheck(nil):
+      // Nothing shows that a deadline below the default would be safe.
+      return LeaseTimings.standard.renewDeadline / LeaseTimings.second
+    case .webhooks(_, let seconds):
+      // A request times out after half the renew deadline.
+      return Int64(seconds).saturatingMultiply(2).saturatingAdd(marginSeconds)
+    case .slowRequest:
+      return Self.slowRequestRenewSeconds
     }
+  }
+
+  private static func secondsRoundedUp(milliseconds: Int64) -> Int64 {
+    milliseconds.saturatingAdd(999) / 1000
   }
 
   /// Returns whether the stall is known to outlast a renew deadline in nanoseconds, so that a rule reports it.
   /// `safeRenewSeconds` adds a margin to that.
   package func outlasts(renewDeadline: Int64) -> Bool {
-    let millisecond: Int64 = 1_000_000
-
-    return switch self {
-    case .etcdElection(let timeout): renewDeadline <= timeout.saturatingMultiply(2 * millisecond)
-    // The default deadline equals this stall, and a default is not reported.
-    case .deadMember: renewDeadline < Self.deadMemberSeconds * LeaseTimings.second
-    case .healthCheck(let detection?): renewDeadline / millisecond < detection
+    switch self {
+    case .etcdElection(let timeout):
+      // Followers wait up to two election timeouts before they start an election.
+      let longestElection = timeout.saturatingMultiply(2 * Self.nanosecondsPerMillisecond)
+      return renewDeadline <= longestElection
+    case .deadMember:
+      // The default deadline equals this stall, and a default is not reported.
+      return renewDeadline < Self.deadMemberSeconds * LeaseTimings.second
+    case .healthCheck(let detectionMilliseconds?):
+      return renewDeadline / Self.nanosecondsPerMillisecond < detectionMilliseconds
     case .webhooks(_, let seconds):
-      renewDeadline / 2 <= Int64(seconds).saturatingMultiply(LeaseTimings.second)
-    case .healthCheck(nil), .slowRequest: false
+      let requestTimeout = renewDeadline / 2
+      return requestTimeout <= Int64(seconds).saturatingMultiply(LeaseTimings.second)
+    case .healthCheck(nil), .slowRequest:
+      // The length of these stalls is unknown.
+      return false
     }
   }
 
@@ -67,7 +89,7 @@ package enum Stall: Sendable, Hashable {
       return "the API servers list several etcd members, and keep using a dead one for "
         + "\(Self.deadMemberSeconds) s"
     case .healthCheck(let detection?):
-      let duration = GoDuration.format(detection.saturatingMultiply(1_000_000))
+      let duration = GoDuration.format(detection.saturatingMultiply(Self.nanosecondsPerMillisecond))
       return
         "\(prefix) the load balancer's health check, which takes \(duration) to drop an API server"
     case .healthCheck(nil): return "\(prefix) the load balancer's health check, which is unknown"
@@ -83,8 +105,14 @@ extension Cluster {
   /// Returns the webhooks that fail open, and whose timeouts add up to the longest delay of a request.
   /// Mutating webhooks run one after another, and validating ones in parallel.
   package func failOpenWebhooks(delaying block: Webhook.Block) -> [Webhook] {
-    let open = stated.webhooks.filter { !$0.failsClosed && $0.blocks.contains(block) }
-    let validating = open.filter { !$0.isMutating }.max { $0.timeoutSeconds < $1.timeoutSeconds }
-    return open.filter(\.isMutating) + [validating].compactMap(\.self)
+    let failOpen = stated.webhooks.filter { !$0.failsClosed && $0.blocks.contains(block) }
+    let mutating = failOpen.filter(\.isMutating)
+    let validating = failOpen.filter { !$0.isMutating }
+
+    guard let slowestValidating = validating.max(by: { $0.timeoutSeconds < $1.timeoutSeconds })
+    else {
+      return mutating
+    }
+    return mutating + [slowestValidating]
   }
 }

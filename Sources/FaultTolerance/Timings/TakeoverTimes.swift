@@ -34,35 +34,44 @@ struct TakeoverTimes: Hashable {
 
     let delays = times.map { $0.standbyDelay(after: waits) }
     let latestByLeader = times.indices.map { leader in
-      let standbyDelays = times.indices.filter { $0 != leader }.map { delays[$0] }
+      let standbys = times.indices.filter { $0 != leader }
       // If only one replica is known, its standbys are assumed to have the same timings.
-      return times[leader].recordedLeaseSeconds + (standbyDelays.min() ?? delays[leader])
+      let quickestDelay = standbys.map { delays[$0] }.min() ?? delays[leader]
+      return times[leader].recordedLeaseSeconds + quickestDelay
     }
+    guard let latest = latestByLeader.max() else { return nil }
+
     // A floating-point error must not put a time above a limit that it equals.
-    return latestByLeader.max().map { ($0 * 1e9).rounded() / 1e9 }
+    let nanosecondsPerSecond = 1e9
+    return (latest * nanosecondsPerSecond).rounded() / nanosecondsPerSecond
   }
 
   /// Returns the most seconds that a standby adds to the lease: until it has read the last renewal, and
   /// from the expiry to its next poll.
-  ///
-  /// It polls every 1 to 2.2 retry periods (`JitterFactor`). A read blocks while etcd has no leader. It
-  /// times out after half the renew deadline or a second (resourcelock `NewFromKubeconfig`), and is
-  /// then repeated one poll later.
   private func standbyDelay(after waits: TakeoverWaits) -> Double {
-    let poll = (1 + LeaseTimings.jitterFactor) * retrySeconds
+    // A standby polls every 1 to 2.2 retry periods (`JitterFactor`).
+    let longestPoll = (1 + LeaseTimings.jitterFactor) * retrySeconds
+
+    // A read blocks while etcd has no leader. It times out after half the renew deadline or a
+    // second (resourcelock `NewFromKubeconfig`), and is then repeated one poll later.
     let requestTimeout = max(1, renewSeconds / 2)
     let election = waits.etcdElection
-    let firstRead = election < requestTimeout ? max(poll, election) : election + poll
+    let readOutlastsElection = election < requestTimeout
+    let untilFirstRead = readOutlastsElection ? max(longestPoll, election) : election + longestPoll
 
     // The last request to a dead member fails, and is also repeated one poll later.
-    let deadMember = waits.includesDeadMember ? Double(Stall.deadMemberSeconds) + poll : 0
-    return firstRead + poll + deadMember + waits.loadBalancer
+    let deadMemberWait =
+      waits.includesDeadMember ? Double(Stall.deadMemberSeconds) + longestPoll : 0
+
+    return untilFirstRead + longestPoll + deadMemberWait + waits.loadBalancer
   }
 
-  /// Returns the mean over the crash time and the standbys' poll times.
+  /// Returns the mean takeover time, over the moment of the crash and the standbys' poll times.
   func meanSeconds(standbys: Int) -> Double {
-    recordedLeaseSeconds - retrySeconds / 2
-      + retrySeconds * PollDelay.meanOfLeast(of: standbys)
+    // The leader renews once per retry period, so on average it crashes halfway through one.
+    let remainingLease = recordedLeaseSeconds - retrySeconds / 2
+    let quickestStandbyDelay = retrySeconds * PollDelay.meanOfLeast(of: standbys)
+    return remainingLease + quickestStandbyDelay
   }
 
   /// The time between the leader's last action and a standby's first.

@@ -44,6 +44,41 @@ package struct TimelineEvent: Sendable {
   static let sourcesHint = "list its config under `sources`"
 }
 
+extension TimelineEvent {
+  /// A description of the setting that determines the time of an event.
+  struct Setting {
+    var text: String
+    /// Whether the setting is a default rather than in the input.
+    let isDefault: Bool
+  }
+
+  /// Creates an event that shows `setting` if its time is known, and `reasonIfUnknown` otherwise.
+  init(
+    _ kind: Kind, time: FailoverTime, setting: Setting, reasonIfUnknown: String,
+    triggers: [Trigger]
+  ) {
+    let isKnown = time.latestSeconds != nil
+    self.init(
+      kind: kind, time: time, setting: isKnown ? setting.text : reasonIfUnknown,
+      isDefault: isKnown && setting.isDefault, triggers: triggers)
+  }
+
+  /// Returns whether a failure causes the event, given the elements that are down before and after it.
+  fileprivate func isTriggered(downBefore: Set<Element>, downAfter: Set<Element>) -> Bool {
+    triggers.contains { trigger in
+      let goesDown = downAfter.contains(trigger.element) && !downBefore.contains(trigger.element)
+      return goesDown && downAfter.isDisjoint(with: trigger.unless)
+    }
+  }
+
+  /// The position in a timeline: by latest time, and then by kind.
+  fileprivate var sortKey: (seconds: Double, kindIndex: Int) {
+    // An unknown time comes after every known one, and an unbounded one after that.
+    let secondsIfNotKnown: Double = time.isUnbounded ? .infinity : .greatestFiniteMagnitude
+    return (time.latestSeconds ?? secondsIfNotKnown, Kind.allCases.firstIndex(of: kind) ?? 0)
+  }
+}
+
 extension Assessment {
   /// Returns the events that follow a failure, earliest first; none unless the control plane stays up.
   package func timeline(afterFailing elements: [Element]) -> [TimelineEvent] {
@@ -55,184 +90,173 @@ extension Assessment {
     let isSurvived = failures.map { afterFailing($0)[.controlPlane] == .works }
     guard isSurvived.contains(true) else { return failures.map { _ in [] } }
 
-    let events = timelineEvents
-    let states = elementsDown(afterEach: [Array(now?.gone ?? [])] + failures).map(Set.init)
-    let before = states[0]
-    return zip(isSurvived, states.dropFirst()).map { isSurvived, down in
+    let possibleEvents = timelineEvents
+
+    // Elements that are already down trigger nothing. One call finds them too, from the same model.
+    let alreadyGone = Array(now?.gone ?? [])
+    let downSets = elementsDown(afterEach: [alreadyGone] + failures).map(Set.init)
+    let downBefore = downSets[0]
+    let downAfterEachFailure = downSets.dropFirst()
+
+    return zip(isSurvived, downAfterEachFailure).map { isSurvived, downAfter in
       guard isSurvived else { return [] }
-      return events.filter { event in
-        event.triggers.contains {
-          down.contains($0.element) && !before.contains($0.element)
-            && down.isDisjoint(with: $0.unless)
-        }
-      }
+      return possibleEvents.filter { $0.isTriggered(downBefore: downBefore, downAfter: downAfter) }
     }
   }
 
   /// Every event that some failure can cause, earliest first, then those of unknown time, and unbounded ones last.
   package var timelineEvents: [TimelineEvent] {
-    let events =
-      [electionEvent, memberEvent] + vipEvents + backendEvents
-      + Component.electing.map(takeoverEvent)
-      + nodeEvents
-    func rank(_ event: TimelineEvent) -> (Double, Int) {
-      (
-        event.time.latestSeconds ?? (event.time.isUnbounded ? .infinity : .greatestFiniteMagnitude),
-        TimelineEvent.Kind.allCases.firstIndex(of: event.kind) ?? 0
-      )
-    }
-    return events.filter { !$0.triggers.isEmpty }.sorted { rank($0) < rank($1) }
+    var events = [electionEvent, memberEvent]
+    events += vipEvents
+    events += backendEvents
+    events += Component.electing.map(takeoverEvent)
+    events += nodeEvents
+
+    // An event without a trigger cannot happen in this cluster.
+    let possibleEvents = events.filter { !$0.triggers.isEmpty }
+    return possibleEvents.sorted { $0.sortKey < $1.sortKey }
   }
 
-  func triggers(_ elements: [Element]) -> [TimelineEvent.Trigger] {
-    elements.map { ($0, []) }
+  /// Returns a trigger for each element, which applies while none of `exceptions` is down.
+  func triggers(onLossOf elements: [Element], unlessDown exceptions: [Element] = [])
+    -> [TimelineEvent.Trigger]
+  {
+    elements.map { (element: $0, unless: exceptions) }
   }
 
-  /// Returns the values of a flag, and whether no instance sets it.
-  private func setting(_ flag: String, of component: Component, default standard: String) -> (
-    text: String, isDefault: Bool
-  ) {
+  /// Describes a flag as `--flag=value`, with every value that the component's instances give it. The
+  /// value is `defaultValue` if none of them sets the flag.
+  private func setting(ofFlag flag: String, of component: Component, default defaultValue: String)
+    -> TimelineEvent.Setting
+  {
     let values = cluster.invocations(of: component).compactMap { $0.flag(flag)?.flag.text }.uniqued
-    return ("--\(flag)=\(values.isEmpty ? standard : Words.listed(values, "or"))", values.isEmpty)
+    if values.isEmpty {
+      return TimelineEvent.Setting(text: "--\(flag)=\(defaultValue)", isDefault: true)
+    }
+    return TimelineEvent.Setting(text: "--\(flag)=\(Words.listed(values, "or"))", isDefault: false)
   }
 
-  func event(
-    _ kind: TimelineEvent.Kind, _ time: FailoverTime, _ setting: (text: String, isDefault: Bool),
-    orElse reason: String,
-    _ triggers: [TimelineEvent.Trigger]
-  ) -> TimelineEvent {
-    let isKnown = time.latestSeconds != nil
-    return TimelineEvent(
-      kind: kind, time: time, setting: isKnown ? setting.text : reason,
-      isDefault: isKnown && setting.isDefault, triggers: triggers)
-  }
-
+  /// The election of a new etcd leader. Any voting member may be the one that was the leader.
   private var electionEvent: TimelineEvent {
-    event(
-      .etcdElection, timing(.etcdElection),
-      setting(EtcdTiming.electionFlag, of: .etcd, default: "\(cluster.defaultEtcdTiming.election)"),
-      orElse:
+    let electionTimeout = setting(
+      ofFlag: EtcdTiming.electionFlag, of: .etcd, default: "\(cluster.defaultEtcdTiming.election)")
+    let voters = cluster.etcd.voters.map { Element(.etcdMember, $0.name) }
+
+    return TimelineEvent(
+      .etcdElection, time: timing(.etcdElection), setting: electionTimeout,
+      reasonIfUnknown:
         "it needs the member list, and one valid --election-timeout and --heartbeat-interval for all members",
-      triggers(cluster.etcd.voters.map { Element(.etcdMember, $0.name) }))
+      triggers: triggers(onLossOf: voters))
   }
 
-  /// An API server spreads its requests over all of its members until it gives up on the connection.
+  /// The event in which API servers stop using a failed etcd member. Until then, an API server that
+  /// lists several members spreads its requests over all of them.
   private var memberEvent: TimelineEvent {
-    let shared = cluster.apiServers.filter { $0.servers.members.count > 1 }.flatMap(
-      \.servers.members
-    ).uniqued
+    let longLists = cluster.apiServers.map(\.servers.members).filter { $0.count > 1 }
+    let memberIndices = longLists.flatMap(\.self).uniqued
+    let members = memberIndices.map { Element(.etcdMember, cluster.etcd.members[$0].name) }
+
     return TimelineEvent(
       kind: .memberDropped, time: Self.memberTimeout,
       setting: "about 10 s after a power loss under load; the etcd client's keepalive is fixed",
-      isDefault: false,
-      triggers: triggers(shared.map { Element(.etcdMember, cluster.etcd.members[$0].name) }),
+      isDefault: false, triggers: triggers(onLossOf: members),
       mayRestartLeaders: failover.memberLossMayRestartLeaders)
   }
 
-  private var vipEvents: [TimelineEvent] {
-    let isOnAnyNode = entryPoint.mayBeOnAnyNode
-    let nodes = isOnAnyNode ? cluster.apiServers.compactMap(\.node) : []
-    let hosts =
-      nodes.map { Element(.node, cluster.nodes[$0].name) }
-      + vipHolders.map { Element($0.node == nil ? .machine : .node, cluster.machine(of: $0)) }
-    let servers =
-      isOnAnyNode
-      ? Array(cluster.apiServers.indices)
-      : vipHolders.filter(cluster.isBareVIP).flatMap(cluster.apiServers(reachedThrough:))
-    let processes =
-      vipHolders.map { Element(.loadBalancer, $0.name) }
-      + servers.map { Element(.apiServer, cluster.apiServers[$0].name) }
-    let (adverts, leases) = (
-      vipInstances.map(\.advertInterval), vipHolders.compactMap(\.kubeVIP?.lease)
-    )
-    let values =
-      adverts.compactMap(\.value).map { "advert_int \(Int($0).decimals(per: 1000))" }
-      + leases.compactMap(\.value).map { "vip_leaseduration \($0)" }
-    let setting = (
-      text: hasTalosVIP ? "Talos's 60 s lease in etcd" : Words.listed(values.uniqued, "or"),
-      isDefault: !(adverts + leases).contains(where: \.isStated)
-    )
-    let reason =
-      "the input lacks the timings of keepalived or kube-vip; \(TimelineEvent.sourcesHint)"
-    let script =
-      vipInstances.isEmpty
-      ? setting : ("the track script's interval and fall, and " + setting.text, false)
-    var afterHost = event(
-      .vipMoves, vipFailover, setting, orElse: reason, triggers(hosts))
-    afterHost.needsBalancerConfig = afterHost.time == .unknown
-    return [
-      afterHost,
-      event(
-        .vipMoves, vipFailoverAfterProxy, script,
-        orElse: afterHost.needsBalancerConfig
-          ? reason : "it needs a `track_script` with a known `interval` and `fall`",
-        processes.map { ($0, hosts) }),
-    ]
-  }
-
+  /// Returns the event in which a standby controller manager or scheduler becomes the leader.
   private func takeoverEvent(_ component: Component) -> TimelineEvent {
-    let time = takeover(of: component)
-    var lease = setting(LeaderElection.Timing.lease.flag, of: component, default: "15s")
-    let waits = effectiveWaits(of: component)
-    let causes = [
-      waits.etcdElection > 0 ? "any etcd election" : nil,
-      waits.includesDeadMember ? "\(Stall.deadMemberSeconds) s for a dead etcd member" : nil,
-      waits.loadBalancer > 0 ? "reconnecting through the load balancer" : nil,
-    ].compactMap(\.self)
-    if !causes.isEmpty { lease.text = "\(Words.listed(causes)), plus \(lease.text)" }
+    var leaseSetting = setting(
+      ofFlag: LeaderElection.Timing.lease.flag, of: component, default: "15s")
 
-    return event(
-      component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover, time, lease,
-      orElse: reasonForUnknownTakeover(of: component),
-      triggers(elements(of: component.failureClass)))
+    // The lease alone does not explain the time if the standby has to wait before it can read it.
+    let waits = effectiveWaits(of: component)
+    var delays: [String] = []
+    if waits.etcdElection > 0 { delays.append("any etcd election") }
+    if waits.includesDeadMember {
+      delays.append("\(Stall.deadMemberSeconds) s for a dead etcd member")
+    }
+    if waits.loadBalancer > 0 { delays.append("reconnecting through the load balancer") }
+    if !delays.isEmpty { leaseSetting.text = "\(Words.listed(delays)), plus \(leaseSetting.text)" }
+
+    return TimelineEvent(
+      component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover,
+      time: takeover(of: component), setting: leaseSetting,
+      reasonIfUnknown: reasonForUnknownTakeover(of: component),
+      triggers: triggers(onLossOf: elements(of: component.failureClass)))
   }
 
+  /// Returns the explanation to show if the takeover time of a component is unknown.
   private func reasonForUnknownTakeover(of component: Component) -> String {
-    if cluster.invocations(of: component).contains(where: {
-      LeaderElection($0).elect.value == false
-    }) {
-      return "leader election is off"
+    let isElectionOff = cluster.invocations(of: component).contains { invocation in
+      LeaderElection(invocation).elect.value == false
     }
+    if isElectionOff { return "leader election is off" }
+
     if lacksOnlyEtcdTimings(forTakeoverOf: component) {
       return "it needs the values of etcd's --election-timeout and --heartbeat-interval"
     }
     return "it needs valid values of --leader-elect-lease-duration and --leader-elect-retry-period"
   }
 
-  /// Without a version, the times cover the default grace periods before and since Kubernetes 1.32.
+  /// The events that follow the loss of a control-plane node, or of a worker that runs a webhook.
   private var nodeEvents: [TimelineEvent] {
-    let graces: [Int64] = cluster.defaultNodeGracePeriod.map { [$0] } ?? [40, 50]
-    let nodes =
-      cluster.nodes.indices.filter(cluster.isControlPlaneNode).map {
-        Element(.node, cluster.nodes[$0].name)
-      }
-    let others = workers.filter { worker in
-      cluster.dependencies.contains {
-        $0.kind == .webhook && $0.replicas.contains { $0.machine == worker.name }
-      }
-    }
-    let grace = setting(
-      "node-monitor-grace-period", of: .controllerManager,
-      default: graces.map { "\($0)s" }.joined(separator: " or "))
-    let toleration = setting(
-      "default-unreachable-toleration-seconds", of: .apiServer, default: "300")
-    func events(after delay: Double?, _ triggers: [TimelineEvent.Trigger]) -> [TimelineEvent] {
-      func time(_ base: (Int64?) -> FailoverTime) -> FailoverTime {
-        delay.map { FailoverTime.covering(graces.map(base)).delayed(by: 0...max(0, $0)) }
-          ?? .unknown
-      }
-      let reason = "it needs the takeover time and one --node-monitor-grace-period for all nodes"
-      return [
-        event(
-          .nodeNotReady, time(nodeToNotReady),
-          ((delay == 0 ? "" : "any takeover, plus ") + grace.text, grace.isDefault), orElse: reason,
-          triggers),
-        event(.podsEvicted, time(nodeToEviction), toleration, orElse: reason, triggers),
-      ]
-    }
+    let nodeIndices = cluster.nodes.indices.filter(cluster.isControlPlaneNode)
+    let controlPlaneNodes = nodeIndices.map { Element(.node, cluster.nodes[$0].name) }
+    let webhookWorkers = workers.filter(runsWebhook)
+
     // If the node ran the leading controller manager, the next leader starts the grace period anew.
-    return events(after: takeover(of: .controllerManager).latestSeconds, triggers(nodes))
-      + events(after: 0, others.map { ($0, nodes) })
+    let afterNodeLoss = notReadyAndEvictionEvents(
+      takeoverSeconds: takeover(of: .controllerManager).latestSeconds,
+      triggers: triggers(onLossOf: controlPlaneNodes))
+    let afterWorkerLoss = notReadyAndEvictionEvents(
+      takeoverSeconds: 0,
+      triggers: triggers(onLossOf: webhookWorkers, unlessDown: controlPlaneNodes))
+    return afterNodeLoss + afterWorkerLoss
+  }
+
+  /// Returns whether a worker runs a replica of an admission webhook.
+  private func runsWebhook(_ worker: Element) -> Bool {
+    cluster.dependencies.contains { dependency in
+      dependency.kind == .webhook && dependency.replicas.contains { $0.machine == worker.name }
+    }
+  }
+
+  /// Returns the events in which a failed node becomes NotReady, and in which its pods are evicted.
+  ///
+  /// - Parameters:
+  ///   - takeoverSeconds: The longest time until a controller manager leads; `nil` if it is unknown.
+  ///   - triggers: The failures that cause both events.
+  private func notReadyAndEvictionEvents(
+    takeoverSeconds: Double?, triggers: [TimelineEvent.Trigger]
+  ) -> [TimelineEvent] {
+    // Without a version, the times cover the default grace periods before and since Kubernetes 1.32.
+    let defaultGraces: [Int64] = cluster.defaultNodeGracePeriod.map { [$0] } ?? [40, 50]
+
+    var notReadyTime = FailoverTime.unknown
+    var evictionTime = FailoverTime.unknown
+    if let takeoverSeconds {
+      // There is no delay if the leader ran on another node.
+      let delay = 0...max(0, takeoverSeconds)
+      notReadyTime = FailoverTime.covering(defaultGraces.map(nodeToNotReady)).delayed(by: delay)
+      evictionTime = FailoverTime.covering(defaultGraces.map(nodeToEviction)).delayed(by: delay)
+    }
+
+    var graceSetting = setting(
+      ofFlag: "node-monitor-grace-period", of: .controllerManager,
+      default: defaultGraces.map { "\($0)s" }.joined(separator: " or "))
+    if takeoverSeconds != 0 { graceSetting.text = "any takeover, plus " + graceSetting.text }
+    let tolerationSetting = setting(
+      ofFlag: "default-unreachable-toleration-seconds", of: .apiServer, default: "300")
+
+    let reason = "it needs the takeover time and one --node-monitor-grace-period for all nodes"
+    return [
+      TimelineEvent(
+        .nodeNotReady, time: notReadyTime, setting: graceSetting, reasonIfUnknown: reason,
+        triggers: triggers),
+      TimelineEvent(
+        .podsEvicted, time: evictionTime, setting: tolerationSetting, reasonIfUnknown: reason,
+        triggers: triggers),
+    ]
   }
 }
 
@@ -242,9 +266,11 @@ extension [TimelineEvent] {
     let times = filter(\.kind.endsClientErrors).map(\.time)
     guard !times.isEmpty else { return nil }
     if times.contains(.unbounded) { return .unbounded }
-    var errors = FailoverTime.covering(times)
-    errors.earliestSeconds =
-      errors.latestSeconds == nil ? nil : times.compactMap(\.earliestSeconds).max()
-    return errors
+
+    // Requests can fail until the last event, so even the best case is that of the slowest one.
+    var duration = FailoverTime.covering(times)
+    let isKnown = duration.latestSeconds != nil
+    duration.earliestSeconds = isKnown ? times.compactMap(\.earliestSeconds).max() : nil
+    return duration
   }
 }
