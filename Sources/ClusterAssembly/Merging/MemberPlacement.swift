@@ -80,35 +80,58 @@ extension ClusterBuilder {
     }
   }
 
-  /// Replaces the generated names if the user has hosts with names of that form, such as `etcd-0`. Each
-  /// unnamed member is then called after its host, or else gets a number that no host has.
+  /// Returns the members' names, with the generated ones replaced if the user has hosts with names of
+  /// that form. Otherwise a member that haplan calls `etcd-1` could run on the user's `etcd-0`.
+  ///
+  /// - Parameters:
+  ///   - names: The current name of each member.
+  ///   - facts: The members, in the same order.
+  ///   - prefix: The prefix of generated names, such as `etcd`.
+  ///   - places: The index of each member's node, if it is known.
+  ///   - guessedURLs: The client URLs that were guessed, by member index.
   private func avoidingUserNames(
     _ names: [String], of facts: [MemberFact], prefix: String, places: [Int?],
     guessedURLs: [Int: Located<String>]
   ) -> [String] {
-    let hosts = facts.indices.map { index -> String? in
-      let node = places[index].flatMap {
-        machines.records[$0].naming == .placeholder ? nil : nodes[$0].name
-      }
-      let host =
-        guessedURLs[index].flatMap { EndpointURL.parse($0.value)?.host } ?? facts[index].hosts.first
-      return (node ?? host).flatMap { IPAddress.parse($0) == nil ? HostName.shortName($0) : nil }
-    }
-    let userNames = hosts.compactMap(\.self) + facts.compactMap(\.name?.value) + nodes.map(\.name)
-    guard userNames.contains(where: { HostName.number(in: $0, after: prefix) != nil }) else {
-      return names
-    }
+    func looksGenerated(_ name: String) -> Bool { HostName.number(in: name, after: prefix) != nil }
 
-    var taken = Set(facts.compactMap(\.name?.value))
-    var unused = (1...).lazy.map { "\(prefix)-\($0)" }.filter { !userNames.contains($0) }
-      .makeIterator()
-    return facts.indices.map { index in
-      guard facts[index].name == nil, HostName.number(in: names[index], after: prefix) != nil else {
-        return names[index]
-      }
-      if let host = hosts[index], taken.insert(host).inserted { return host }
-      return unused.next() ?? names[index]
+    let hostNames = facts.indices.map { member in
+      shortHostName(of: facts[member], node: places[member], guessedURL: guessedURLs[member])
     }
+    let statedNames = facts.compactMap(\.name?.value)
+    let userNames = hostNames.compactMap(\.self) + statedNames + nodes.map(\.name)
+    guard userNames.contains(where: looksGenerated) else { return names }
+
+    var newNames = names
+    var takenNames = Set(statedNames)
+    var lastNumber = 0
+    for member in facts.indices where facts[member].name == nil && looksGenerated(names[member]) {
+      // Name the member after its host, unless another member already has that name.
+      if let hostName = hostNames[member], takenNames.insert(hostName).inserted {
+        newNames[member] = hostName
+        continue
+      }
+
+      // Otherwise give it the next number that is in none of the user's names.
+      repeat {
+        lastNumber += 1
+      } while userNames.contains("\(prefix)-\(lastNumber)")
+      newNames[member] = "\(prefix)-\(lastNumber)"
+    }
+    return newNames
+  }
+
+  /// Returns the name of a member's host without its domain, or `nil` if the host is unknown or is an
+  /// IP address.
+  private func shortHostName(of fact: MemberFact, node: Int?, guessedURL: Located<String>?)
+    -> String?
+  {
+    var host = guessedURL.flatMap { EndpointURL.parse($0.value)?.host } ?? fact.hosts.first
+    // The node's name takes precedence, unless it is only a placeholder.
+    if let node, machines.records[node].naming != .placeholder { host = nodes[node].name }
+
+    guard let host, IPAddress.parse(host) == nil else { return nil }
+    return HostName.shortName(host)
   }
 
   /// Matches members to machines by their stated node or by the hosts of their URLs. This holds for

@@ -94,21 +94,26 @@ enum MachineAssignment {
       rolesByName[name]?.isDisjoint(with: roles) ?? true
     }
 
-    /// Reserves and returns the first variant of `hint` that has none of the roles yet.
+    /// Reserves and returns the first of `hint`, `hint-2`, `hint-3`, … that has none of the roles yet.
     mutating func reserve(_ hint: String, roles: Set<String>) -> String {
-      var number = roles.compactMap { nextFreeSuffix[hint]?[$0] }.max() ?? 1
-      while let taken = rolesByName[Self.name(hint, number)], !taken.isDisjoint(with: roles) {
-        number += 1
-      }
-      let name = Self.name(hint, number)
+      // Each role has taken every suffix below its cached one, so the search can skip those.
+      var suffix = roles.compactMap { nextFreeSuffix[hint]?[$0] }.max() ?? 1
+      while !isFree(Self.name(hint, suffix), of: roles) { suffix += 1 }
+
+      // The name may already belong to a machine with other roles.
+      let name = Self.name(hint, suffix)
       if rolesByName[name] == nil { names.append(name) }
       rolesByName[name, default: []].formUnion(roles)
-      for role in roles {
-        var free = nextFreeSuffix[hint]?[role] ?? 1
-        while rolesByName[Self.name(hint, free)]?.contains(role) == true { free += 1 }
-        nextFreeSuffix[hint, default: [:]][role] = free
-      }
+
+      for role in roles { advanceNextFreeSuffix(of: hint, for: role) }
       return name
+    }
+
+    /// Moves the cached suffix of a hint and a role past the names that have that role.
+    private mutating func advanceNextFreeSuffix(of hint: String, for role: String) {
+      var suffix = nextFreeSuffix[hint]?[role] ?? 1
+      while rolesByName[Self.name(hint, suffix)]?.contains(role) == true { suffix += 1 }
+      nextFreeSuffix[hint, default: [:]][role] = suffix
     }
 
     private static func name(_ hint: String, _ number: Int) -> String {

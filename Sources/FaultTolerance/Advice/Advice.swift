@@ -92,10 +92,20 @@ extension Assessment {
     guard dependency.kind == .external else {
       return dependency.remedy == nil ? nil : .decouple(dependency)
     }
-    let lost = goals.all.map { $0.failures.reduce(0) { $0 + min($1.count, cluster.nodes.count) } }
-    let types = Set(goals.all.flatMap(\.failures).map(\.className))
+
+    // Each failure is assumed to take down one replica, and there is at least one failure. The
+    // failures of one goal happen together, so they add up.
+    var mostReplicasLost = 1
+    for goal in goals.all {
+      var replicasLost = 0
+      for failure in goal.failures { replicasLost += min(failure.count, cluster.nodes.count) }
+      mostReplicasLost = max(mostReplicasLost, replicasLost)
+    }
+
+    // One more replica has to remain, and no two may share a failure domain that can fail.
+    let failingTypes = Set(goals.all.flatMap(\.failures).map(\.className))
     return .replicate(
-      dependency, copies: max(1, lost.max() ?? 1) + 1,
-      levels: cluster.levels.filter(types.contains))
+      dependency, copies: mostReplicasLost + 1, levels: cluster.levels.filter(failingTypes.contains)
+    )
   }
 }

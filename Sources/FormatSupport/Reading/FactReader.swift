@@ -201,16 +201,26 @@ package final class FactReader {
         isInUnitOrManifest: isRunnable))
   }
 
-  /// Reports a node of the wrong type. An unquoted `{{ x }}` parses as a mapping, but is treated as
-  /// a placeholder.
+  /// Reports that the value of the key `name` is not of the `expected` type, such as "a string".
+  ///
+  /// If the value is a template expression, it is recorded as a missing fact about `topic` instead.
   private func reportWrongType(
     _ node: DataNode, _ name: String, _ expected: String, topic: MissingFact.Topic? = nil
   ) {
+    // An unquoted `{{ x }}` parses as a mapping, but its type is unknown until it is rendered.
     if node.isTemplateExpression {
-      _ = isUnknown(Located(file.text(node.span), node.span))
+      markPlaceholders(inSourceOf: node)
       addMissingFact(name, "\(name) is an unresolved placeholder", node.span, topic: topic)
       return
     }
+
     report("\(name) must be \(expected), not \(node.summary)", node.span)
+  }
+
+  /// Marks any placeholder in a node's source text, so that the rules report it.
+  private func markPlaceholders(inSourceOf node: DataNode) {
+    let sourceText = Located(file.text(node.span), node.span)
+    // `isUnknown` records the mark. Whether the placeholder hides the value does not matter here.
+    _ = isUnknown(sourceText)
   }
 }

@@ -83,6 +83,8 @@ struct KubeadmValues {
     "controlPlaneEndpoint", "apiServerEndpoint", "advertiseAddress", "endpoints", "taints",
   ]
 
+  /// Returns whether `text` has the form that kubeadm requires, or `true` for a form that is not
+  /// checked here.
   private static func matchesForm(_ form: RefusedValue.Form, _ text: String) -> Bool {
     switch form {
     case .version: return isVersion(text)
@@ -90,38 +92,69 @@ struct KubeadmValues {
     case .domain: return isDomain(text)
     case .pullPolicy: return ["", "Always", "IfNotPresent", "Never"].contains(text)
     case .duration: return (try? GoDuration.parse(text).get()) != nil
-    // A much shorter value is assumed to be a redacted secret.
-    case .key:
-      let isHex = text.allSatisfy(\.isHexDigit)
-      return text.count < (isHex ? 8 : 48) || text.count == 64 && isHex
-    case .token:
-      if text.count < 18, !isTruncated(token: text) { return true }
-      // k8s.io/cluster-bootstrap token/api BootstrapTokenPattern.
-      let halves = text.fields(at: ".", keepsEmpty: true)
-      return halves.map(\.count) == [6, 16]
-        && halves.joined().utf8.allSatisfy { $0.isDigit || $0.isLowercase }
-    case .repository:
-      let path = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).last
-      return path.map { part in
-        !text.hasSubstring("://") && !text.hasSubstring(" ") && !text.hasSuffix("/")
-          && (part.count == text.count
-            || part.allSatisfy { !$0.isUppercase && $0 != ":" })
-      } ?? true
+    case .key: return isCertificateKeyOrRedacted(text)
+    case .token: return isBootstrapTokenOrRedacted(text)
+    case .repository: return isImageRepository(text)
     case .tokenGroup: return text.hasPrefix("system:bootstrappers:")
     case .usage: return ["signing", "authentication"].contains(text)
     case .absolutePath: return text.hasPrefix("/")
     case .port: return UInt16(text) != nil
     case .subjectName:
-      return isHost(text.hasPrefix("*.") ? String(text.dropFirst(2)) : text)
-    case .network, .serviceNetwork:
-      let parts = text.fields(at: ",", keepsEmpty: true)
-      return parts.map { $0.hasSubstring(":") }.uniqued.count == parts.count
-        && parts.allSatisfy { part in
-          guard let bits = IPNetwork(String(part))?.hostBits else { return false }
-          // The service subnet needs at least 10 addresses and at most 20 host bits.
-          return form == .network || (4...20).contains(bits)
-        }
+      // A certificate can be for a wildcard name.
+      return isHost(text.hasPrefix("*.") ? String(text.dropFirst("*.".count)) : text)
+    case .network: return isSubnetList(text, isForServices: false)
+    case .serviceNetwork: return isSubnetList(text, isForServices: true)
     default: return true
+    }
+  }
+
+  /// Returns whether `text` is a 32-byte key in hexadecimal, or is so much shorter that it is assumed
+  /// to be a redacted secret.
+  private static func isCertificateKeyOrRedacted(_ text: String) -> Bool {
+    let keyLength = 64
+    let isHex = text.allSatisfy(\.isHexDigit)
+
+    // A run of hex digits looks like a truncated key much sooner than other text does.
+    let shortestRealAttempt = isHex ? 8 : 48
+    if text.count < shortestRealAttempt { return true }
+    return isHex && text.count == keyLength
+  }
+
+  /// Returns whether `text` is a bootstrap token such as `abcdef.0123456789abcdef`, or is so much
+  /// shorter that it is assumed to be a redacted secret.
+  private static func isBootstrapTokenOrRedacted(_ text: String) -> Bool {
+    let shortestRealAttempt = 18
+    if text.count < shortestRealAttempt, !isTruncated(token: text) { return true }
+
+    // k8s.io/cluster-bootstrap token/api BootstrapTokenPattern.
+    let idLength = 6
+    let secretLength = 16
+    let halves = text.fields(at: ".", keepsEmpty: true)
+    return halves.map(\.count) == [idLength, secretLength]
+      && halves.joined().utf8.allSatisfy { $0.isDigit || $0.isLowercase }
+  }
+
+  /// Returns whether `text` is a registry with an optional path, such as `registry.example:5000/k8s`.
+  private static func isImageRepository(_ text: String) -> Bool {
+    if text.hasSubstring("://") || text.hasSubstring(" ") || text.hasSuffix("/") { return false }
+
+    // The registry may have uppercase letters and a port, but the path must be lowercase and untagged.
+    guard let firstSlash = text.firstIndex(of: "/") else { return true }
+    let path = text[firstSlash...].dropFirst()
+    return path.allSatisfy { !$0.isUppercase && $0 != ":" }
+  }
+
+  /// Returns whether `text` is one CIDR, or two of different IP families for a dual-stack cluster.
+  private static func isSubnetList(_ text: String, isForServices: Bool) -> Bool {
+    let subnets = text.fields(at: ",", keepsEmpty: true)
+    let familyCount = subnets.map { $0.hasSubstring(":") }.uniqued.count
+    guard familyCount == subnets.count else { return false }
+
+    // The service subnet needs at least 10 addresses and at most 20 host bits.
+    let serviceHostBits = 4...20
+    return subnets.allSatisfy { subnet in
+      guard let hostBits = IPNetwork(String(subnet))?.hostBits else { return false }
+      return !isForServices || serviceHostBits.contains(hostBits)
     }
   }
 

@@ -41,19 +41,29 @@ extension PlanRequest {
     }
   }
 
+  /// Keeps the existing cluster's endpoint, VIP and load balancers, unless the server list replaces them.
+  ///
+  /// - Parameters:
+  ///   - old: The request that describes the existing cluster.
+  ///   - origin: The existing cluster.
   private mutating func keepClientAccess(of old: PlanRequest, _ origin: Cluster) {
-    // The list's VIP replaces an endpoint that is one machine's address, or another VIP.
-    let host = old.endpoint.map(HostName.addressKey)
-    let isShared =
-      origin.endpointNode == nil && (host == virtualAddress || host.flatMap(IPAddress.parse) == nil)
-    if endpoint == nil || endpoint == virtualAddress && isShared {
+    // The list's VIP replaces an endpoint that is one machine's address, or another VIP. An old
+    // endpoint that is the same VIP or a DNS name can stay, so clients need no new kubeconfig.
+    let oldHost = old.endpoint.map(HostName.addressKey)
+    let isVIPOrDNSName = oldHost == virtualAddress || oldHost.flatMap(IPAddress.parse) == nil
+    let canOldEndpointLeadToVIP = origin.endpointNode == nil && isVIPOrDNSName
+    let isOldEndpointAsGood = endpoint == virtualAddress && canOldEndpointLeadToVIP
+    if endpoint == nil || isOldEndpointAsGood {
       endpoint = old.endpoint ?? endpoint
     }
     virtualAddress = virtualAddress ?? old.virtualAddress
-    guard kept.isEmpty, balancers.atLeast == 0 else { return }
+
+    let listHasBalancers = !kept.isEmpty || balancers.atLeast != 0
+    if listHasBalancers { return }
+
     kept = old.kept
-    kept.isOnEveryNode =
-      kept.isOnEveryNode || !kept.hosted.isEmpty && origin.controlPlaneNodes.count == 1
+    // A load balancer on the only control-plane node, such as kube-vip, belongs on the new ones too.
+    if !kept.hosted.isEmpty, origin.controlPlaneNodes.count == 1 { kept.isOnEveryNode = true }
     if virtualAddress != old.virtualAddress { kept.vip = virtualAddress }
     balancers = old.balancers
     balancerKind = balancerKind ?? old.balancerKind

@@ -196,29 +196,50 @@ struct ShellLexer {
       delimiter: delimiter, isQuoted: isQuoted, stripsLeadingTabs: stripsLeadingTabs)
   }
 
-  /// Reads a body that begins at the current line.
+  /// Reads the body of a here-document from the current line on, and consumes its delimiter line.
   mutating func heredocBody(_ pending: PendingHeredoc) -> Heredoc {
-    let start = min(offset, text.count)
-    var raw = MappedText(anchor: text.span(of: start..<start))
-    var end = start
-    var isContinued = false
-    offset = start
+    offset = min(offset, text.count)
+    let bodyStart = offset
+    var bodyEnd = bodyStart
+    var unexpandedBody = MappedText(anchor: text.span(of: bodyStart..<bodyStart))
+    var continuesPreviousLine = false
+
     while offset < text.count {
       let line = text.physicalLine(at: offset)
-      var content = line.content
-      let dropped = text.bytes[content].prefix { $0 == 0x09 }.count
-      if pending.stripsLeadingTabs, !isContinued {
-        content = content.lowerBound + dropped..<content.upperBound
-      }
-      let candidate = isDocument ? text.trimmed(content) : content
       offset = line.next
-      if !isContinued, text.bytes[candidate].elementsEqual(pending.delimiter) { break }
-      isContinued = !pending.isQuoted && text.trailingBackslashes(content) % 2 == 1
-      raw.append(text.slice(content.lowerBound..<line.next))
-      end = line.next
+
+      // A continuation is the middle of a logical line, so it keeps its tabs and cannot end the body.
+      var content = line.content
+      if !continuesPreviousLine {
+        if pending.stripsLeadingTabs { content = droppingLeadingTabs(content) }
+        if isDelimiterLine(content, of: pending) { break }
+      }
+
+      // The body's span ends after this line, and so excludes the delimiter.
+      unexpandedBody.append(text.slice(content.lowerBound..<line.next))
+      bodyEnd = line.next
+
+      // Backslashes escape each other in pairs, and an odd one escapes the newline.
+      continuesPreviousLine = !pending.isQuoted && text.trailingBackslashes(content) % 2 == 1
     }
+
+    // A quoted delimiter, as in `<<'EOF'`, turns off expansion.
     return Heredoc(
-      bodySpan: text.span(of: start..<end), body: pending.isQuoted ? raw : expand(raw),
+      bodySpan: text.span(of: bodyStart..<bodyEnd),
+      body: pending.isQuoted ? unexpandedBody : expand(unexpandedBody),
       variables: pending.isQuoted ? nil : variables)
+  }
+
+  /// Returns the range of a line without the leading tabs that `<<-` strips.
+  private func droppingLeadingTabs(_ line: Range<Int>) -> Range<Int> {
+    let tabCount = text.bytes[line].prefix { $0 == UInt8(ascii: "\t") }.count
+    return (line.lowerBound + tabCount)..<line.upperBound
+  }
+
+  /// Returns whether a line ends a here-document.
+  private func isDelimiterLine(_ line: Range<Int>, of pending: PendingHeredoc) -> Bool {
+    // The shell needs an exact match, but a script that is quoted in a document is often indented.
+    let candidate = isDocument ? text.trimmed(line) : line
+    return text.bytes[candidate].elementsEqual(pending.delimiter)
   }
 }

@@ -39,24 +39,45 @@ package final class InventoryVariables {
   /// Returns the variables file that defines a variable.
   func file(of variable: InventoryVariable) -> SourceFile? { files.texts[variable.nameSpan.file] }
 
-  /// Returns a host's variable sources, from lowest to highest precedence.
-  private func layers(of host: String, _ more: [String]) -> [(String) -> InventoryVariable?] {
-    let key = ([host] + more).joined(separator: "\u{0}")
-    if let known = layers[key] { return known }
-    let groups = graph.groups(of: host)
-    var names = groups.map(\.name).filter { $0 != "all" }
-    names += more.filter { !names.contains($0) && inventory[$0] == nil }
-    var sections = [inventory["all"]?.variables].compactMap(\.self)
-    sections += groups.filter { $0.name != "all" }.map(\.variables)
-    var result: [(String) -> InventoryVariable?] = sections.map { own in { own[$0] } }
+  /// Looks up a variable by name in one source, such as an inventory section or a `group_vars` file.
+  private typealias VariableLookup = (_ name: String) -> InventoryVariable?
+
+  /// Returns a lookup for each of a host's variable sources, from lowest to highest precedence.
+  ///
+  /// - Parameters:
+  ///   - host: The host's name in the inventory.
+  ///   - addedGroups: The groups that the installer adds the host to while it runs.
+  private func layers(of host: String, _ addedGroups: [String]) -> [VariableLookup] {
+    // No name contains a NUL character, so the key is unambiguous.
+    let cacheKey = ([host] + addedGroups).joined(separator: "\u{0}")
+    if let cached = layers[cacheKey] { return cached }
+
+    // `all` has the lowest precedence, so it is handled apart from the other groups.
+    let groups = graph.groups(of: host).filter { $0.name != "all" }
+    var groupNames = groups.map(\.name)
+    groupNames += addedGroups.filter { !groupNames.contains($0) && inventory[$0] == nil }
+
+    // Group variables in the inventory itself come first.
+    var lookups: [VariableLookup] = []
+    if let all = inventory["all"] { lookups.append(Self.lookup(in: all.variables)) }
+    for group in groups { lookups.append(Self.lookup(in: group.variables)) }
+
     // Ansible reads `all` from every directory, then the other groups one directory at a time, so any
     // group beside the playbook overrides every group beside the inventory (vars/manager.py).
-    result += files.variables(in: "group_vars", of: "all").map(Self.variables)
-    result += files.variables(in: "group_vars", ofAll: names).map(Self.variables)
-    if let own = inventory.hostVariables[host] { result.append { own[$0] } }
-    result += files.variables(in: "host_vars", of: host).map(Self.variables)
-    layers[key] = result
-    return result
+    lookups += files.variables(in: "group_vars", of: "all").map(Self.variables(of:))
+    lookups += files.variables(in: "group_vars", ofAll: groupNames).map(Self.variables(of:))
+
+    // The host's own variables override those of every group.
+    if let section = inventory.hostVariables[host] { lookups.append(Self.lookup(in: section)) }
+    lookups += files.variables(in: "host_vars", of: host).map(Self.variables(of:))
+
+    layers[cacheKey] = lookups
+    return lookups
+  }
+
+  /// Returns a lookup for the variables of one group or host in the inventory.
+  private static func lookup(in section: [String: InventoryVariable]) -> VariableLookup {
+    { name in section[name] }
   }
 
   private static func variables(of file: DataNode) -> (String) -> InventoryVariable? {
