@@ -179,6 +179,17 @@ import Testing
       Self.fraction, text: "treat the lease as already expired")
   }
 
+  @Test(arguments: [("1.19", false), ("1.19.16", false), ("1.20", true), ("1.20.0", true)])
+  func `an old lock type is reported once leases are the default`(version: String, isReported: Bool)
+    throws
+  {
+    let findings = try Checked(
+      "kubernetesVersion: '\(version)'", Scheduler.shared("resource-lock=endpoints"),
+      "etcd: stacked"
+    ).findings(in: .leaderElection)
+    findings.expect(isReported ? "warning[leader-elect-lock-type]" : "")
+  }
+
   @Test(arguments: [
     ("endpoints", "switch all replicas to `endpointsleases` first"),
     ("endpointsleases", "set --leader-elect-resource-lock to `leases`"),

@@ -111,7 +111,7 @@ struct LeaderElectLockType: Rule {
     guard let version else { return .deprecated }
 
     // `leases` became the default in 1.20.
-    if version <= KubernetesVersion(major: 1, minor: 19, patch: nil) { return .supported }
+    if version < KubernetesVersion(major: 1, minor: 20, patch: nil) { return .supported }
 
     let removalVersion = KubernetesVersion(major: 1, minor: removalMinor, patch: nil)
     return version >= removalVersion ? .rejected : .deprecated
