@@ -39,6 +39,25 @@ import Testing
     #expect(found.text.contains("an etcd election takes up to") == isCause)
   }
 
+  /// With several members in three zones, a zone's loss leaves the API servers with a dead member.
+  @Test(arguments: [("20s", false), ("32s", true)])
+  func `the timings in a fix suit the topology that it advises`(limit: String, isPossible: Bool)
+    throws
+  {
+    let assessment = try Checked(
+      "controlPlane: {zones: {a: 3}, \(Scheduler.flags("40s 30s 2s"))}",
+      "etcd: {topology: external, zones: {a: 1}}",
+      "requirements: {survive: [1 zone], controllerTakeover: \(limit)}"
+    ).assessment
+    let outcome = try #require(assessment.requirements.first { assessment.remedy(for: $0) != nil })
+    let advised = try #require(assessment.fixAdvice?.cluster)
+
+    let remedy = assessment.remedyAfterAdvice(for: outcome)
+    #expect((remedy != nil) == isPossible)
+    let after = Assessment(remedy?.applied(to: advised) ?? advised)
+    #expect(after.requirements.contains { $0.status == .notMet } != isPossible)
+  }
+
   @Test func `one quick component does not shorten the shortest limit`() throws {
     try findings(limit: "1s", Scheduler.shared("2s 1s 250ms"), "etcd: stacked")
       .expect(Self.unmet, text: "raise `controllerTakeover` to 8s\n")

@@ -128,6 +128,21 @@ extension Assessment {
     return result == .verified ? remedy : nil
   }
 
+  /// Returns the change that meets a requirement on timings or backups once `fixAdvice` is applied. The new
+  /// topology may add a wait to a takeover, and then needs other timings or cannot meet the limit.
+  package func remedyAfterAdvice(for outcome: RequirementOutcome) -> Remedy? {
+    guard let remedy = remedy(for: outcome) else { return nil }
+    guard case .takeover = outcome.kind, let advised = fixAdvice?.cluster else { return remedy }
+
+    func unmet(in assessment: Assessment) -> RequirementOutcome? {
+      assessment.requirements.first { $0.span == outcome.span && $0.status == .notMet }
+    }
+    if unmet(in: Assessment(remedy.applied(to: advised))) == nil { return remedy }
+
+    let afterAdvice = Assessment(advised, rules: rules)
+    return unmet(in: afterAdvice).flatMap(afterAdvice.remedy)
+  }
+
   /// Returns the change of timings that a limit on the takeover time needs, if one is possible.
   func retiming(within limit: Int64) -> Remedy? {
     guard case .set(let timings, let components) = failover.leaseChoice(within: limit) else {

@@ -7,7 +7,8 @@ enum ChangeSentence {
   /// Returns a summary's `Fix` lines: the changes for fault tolerance, and then those for unmet
   /// requirements on failover times and backups.
   static func fix(_ assessment: Assessment) -> [String] {
-    advice(assessment) + assessment.requirements.compactMap(assessment.remedy).map(\.text)
+    advice(assessment)
+      + assessment.requirements.compactMap(assessment.remedyAfterAdvice).map(\.text)
   }
 
   /// Returns the advised steps. If they change the topology of a cluster that is down, a step to

@@ -46,7 +46,8 @@ import Testing
       #expect(!fix.hasSubstring(" is down") && !fix.hasSubstring("across 1 "), "\(fix)")
       var changed = cluster
       let advice = before.advice.flatMap { fix.hasSubstring($0.text) ? $0 : nil }
-      let remedies = before.requirements.compactMap(before.remedy)
+      let remedies = before.requirements.compactMap(before.remedyAfterAdvice)
+      #expect(remedies.allSatisfy { fix.hasSubstring($0.text) }, "\(fix)")
       changed = remedies.reduce(advice?.cluster ?? cluster) { $1.applied(to: $0) }
       // Repairs of a command line are not part of the model. `check --fix` has its own tests.
       guard advice != nil || !remedies.isEmpty, before.status(of: .controlPlane) == .works,
@@ -63,7 +64,7 @@ import Testing
         if advice.remedies.isEmpty { topologies += 1 } else { dependencies += 1 }
       }
       for (old, new) in zip(before.requirements, after.requirements)
-      where before.remedy(for: old) != nil {
+      where before.remedyAfterAdvice(for: old) != nil {
         #expect(new.status != .notMet, comment)
         settings += 1
       }
