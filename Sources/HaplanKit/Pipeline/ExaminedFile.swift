@@ -17,8 +17,8 @@ final class ExaminedFile {
   let isNamed: Bool
   /// The scanned directory; `nil` if the file was passed by name or is listed under `clusters`.
   let root: String?
-  /// Whether the file is the top-level README, or the scan has found nothing better.
-  private let isFront: Bool
+  /// Whether to take facts from a page or a template, because the scan has found nothing better.
+  private let isFallback: Bool
   /// Whether an entry under `clusters` covers the file.
   private let isDeclared: Bool
   private let groups: DeclaredGroups?
@@ -26,16 +26,29 @@ final class ExaminedFile {
   private(set) lazy var unreadableProblem = FileReading.unreadableProblem(file)
   private lazy var content = read()
 
+  /// Prepares to examine an input, without parsing it yet.
+  ///
+  /// - Parameters:
+  ///   - use: How the entries under `clusters` in `.haplan.yaml` use the file, if any does.
+  ///   - groups: The groups to read, if the file is the Ansible inventory of a declared cluster.
   init(
-    _ listed: InputList.Input, isStrict: Bool, isFront: Bool, use: Declarations.Use?,
+    _ listed: InputList.Input, isStrict: Bool, isFallback: Bool, use: Declarations.Use?,
     groups: DeclaredGroups?, companions: any Companions
   ) {
     file = listed.file
-    self.isFront = isFront
+    self.isFallback = isFallback
     self.groups = groups
     isDeclared = use != nil
     isNamed = listed.origin == .named || isStrict
-    root = use?.isListed == true ? nil : listed.origin.root.map { use?.directory ?? $0 }
+
+    if let scannedDirectory = listed.origin.root, use?.isListed != true {
+      // The root decides which part of the path can mark the file as an example. A directory that is
+      // listed under `clusters` is the user's own choice, so only the path below it counts.
+      root = use?.directory ?? scannedDirectory
+    } else {
+      root = nil
+    }
+
     input = FormatInput(listed.file, companions: companions)
     input.isNamed = root == nil
     input.domainKeys = listed.configuration?.domains ?? [:]
@@ -50,47 +63,73 @@ final class ExaminedFile {
   /// Whether a scanned file is a form to fill in. It is an example, but its problems stand if nothing
   /// else describes a cluster. A faulty spec is never one, because its cluster would go unchecked.
   var isBlankForm: Bool {
-    root != nil && !isNamed && result.template == nil && !result.isOwnFormat
-      && BlankForm.matches(input.file, result.problems)
+    let isScanned = root != nil && !isNamed
+    guard isScanned, result.template == nil, !result.isOwnFormat else { return false }
+    return BlankForm.matches(input.file, problems: result.problems)
   }
 
+  /// Parses the file, and marks the result if the file is misencoded, encrypted or a template.
   private func read() -> (result: ReadResult, isEncrypted: Bool) {
-    var result =
-      groups.map { AnsibleInventoryFormat.read(input, groups: $0) } ?? Formats.read(input)
-    if input.isPage, isFront || root == nil {
-      result = Self.readPage(input, result, isFront: isFront)
-    }
+    var result = readWithFormats()
     result.checkMachineNames()
     if !input.isPage { result.markGeneratedPlaceholders(in: file) }
-    // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
-    if result.isRecognized || !result.problems.isEmpty,
-      let wrong = FileReading.encodingProblem(in: file),
-      !result.problems.isEmpty || input.outline.hasObjects && Formats.isCertain(input)
+    if let problem = relevantEncodingProblem(given: result) { result.problems = [problem] }
+
+    // Like a template, an encrypted file needs another step before any component can read it.
+    let encryptedSpan = encryptedLocation(result)
+    if let encryptedSpan {
+      result.template = InputProblem("this file is encrypted; decrypt it first", encryptedSpan)
+    }
+    if result.isRecognized, !isNamed, result.template == nil,
+      let templateSpan = templateLocation(result)
     {
-      result.problems = [wrong]
+      result.template = InputProblem("this file is a template; render it first", templateSpan)
     }
-    let encrypted = encryptedLocation(result)
-    if let encrypted {
-      result.template = InputProblem("this file is encrypted; decrypt it first", encrypted)
-    }
-    if result.isRecognized, !isNamed, result.template == nil {
-      result.template = Self.template(
-        input, result, blankCount: isFront || isDeclared ? nil : result.blankCount)
-    }
-    return (result, encrypted != nil)
+    return (result, isEncrypted: encryptedSpan != nil)
   }
 
-  /// Adds the facts of a documentation page to `result`. `isFront` marks the top-level README.
-  private static func readPage(_ input: FormatInput, _ result: ReadResult, isFront: Bool)
+  /// Returns the facts and the problems that the formats find in the file.
+  private func readWithFormats() -> ReadResult {
+    let result =
+      if let groups {
+        AnsibleInventoryFormat.read(input, groups: groups)
+      } else {
+        Formats.read(input)
+      }
+
+    // A documentation page is read in full only if the user chose it, or there is nothing better.
+    let isChosenByUser = root == nil
+    guard input.isPage, isFallback || isChosenByUser else { return result }
+    return Self.readPage(input, addingTo: result, isFallback: isFallback)
+  }
+
+  /// Returns the problem with the file's encoding, if invalid UTF-8 would keep a component from
+  /// reading the file or may explain the problems in `result`.
+  private func relevantEncodingProblem(given result: ReadResult) -> InputProblem? {
+    let hasProblems = !result.problems.isEmpty
+    guard result.isRecognized || hasProblems, let problem = FileReading.encodingProblem(in: file)
+    else { return nil }
+    if hasProblems { return problem }
+
+    // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
+    let isYAMLOrJSONConfig = input.outline.hasObjects && Formats.isCertain(input)
+    return isYAMLOrJSONConfig ? problem : nil
+  }
+
+  /// Returns `result` with the facts of a documentation page. If the page is only a fallback, the
+  /// doubtful facts are left out.
+  private static func readPage(_ input: FormatInput, addingTo result: ReadResult, isFallback: Bool)
     -> ReadResult
   {
     var page = Formats.readPage(input, result)
-    guard isFront else { return page }
-    // Commands alone are only a how-to, and an outage shown in a README may be long over.
+    guard isFallback else { return page }
+
+    // Commands alone are only a how-to, and a node that is named by a placeholder does not exist.
     page.parts.removeAll { part in
       let isHowTo = !result.isRecognized && !part.isLive && !part.isWhole
       return isHowTo || part.nodes.contains { Placeholder.isUnknown($0.name) }
     }
+    // An outage shown in a README may be long over.
     for index in page.parts.indices { page.parts[index].stated.outages = nil }
     return page
   }
@@ -99,13 +138,18 @@ final class ExaminedFile {
   private func encryptedLocation(_ result: ReadResult) -> Span? {
     guard result.isRecognized, input.contains("ENC[AES256_GCM") else { return nil }
     if result.parts.isEmpty { return file.span.emptyStart }
+
+    // A partly encrypted file is usable, unless a format has a problem with an encrypted value.
     return result.problems.compactMap(\.span).first { Self.isEncrypted($0, in: file) }
   }
 
   /// Whether the file is saved output of `haplan check`, whose excerpts are not config.
   var isSavedReport: Bool {
-    ["error[", "warning[", "note["].contains { file.bytes.starts(with: $0.utf8) }
-      && ByteSearch.contains(" --> ", in: file.bytes)
+    let startsWithFinding = ["error[", "warning[", "note["].contains { severity in
+      file.bytes.starts(with: severity.utf8)
+    }
+    // The arrow introduces the location of a finding.
+    return startsWithFinding && ByteSearch.contains(" --> ", in: file.bytes)
   }
 
   /// Returns whether the line at a location has a value that sops encrypted.
@@ -114,22 +158,25 @@ final class ExaminedFile {
     return ByteSearch.contains("ENC[AES256_GCM", in: line)
   }
 
-  /// Returns a problem if a scanned file is a template, based on its path, on a syntax error at a
-  /// template expression, or on a `blankCount`.
-  private static func template(_ input: FormatInput, _ result: ReadResult, blankCount: Span?)
-    -> InputProblem?
-  {
-    let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
-    let place =
-      TemplateScan.isName(input.file.name) || isInHelmChart(input)
-        || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
-      ? input.file.span.emptyStart
-      : result.problems.compactMap(\.span).compactMap {
-        TemplateScan.line(of: $0, in: input.file)
-      }.first
-    return (place ?? blankCount).map {
-      InputProblem("this file is a template; render it first", $0)
+  /// Returns the location that shows a scanned file to be a template, or `nil` if it is not one.
+  private func templateLocation(_ result: ReadResult) -> Span? {
+    let wholeFile = input.file.span.emptyStart
+    if TemplateScan.isName(input.file.name) || Self.isInHelmChart(input) { return wholeFile }
+
+    // Any other template directory may hold plain config too, so the content has to confirm it.
+    if PathClassifier.isInTemplateDirectory(input.file.path),
+      !result.problems.isEmpty || input.contains("{{")
+    {
+      return wholeFile
     }
+
+    // A problem on a line with a template expression is presumably caused by that expression.
+    for problemSpan in result.problems.compactMap(\.span) {
+      if let line = TemplateScan.line(of: problemSpan, in: input.file) { return line }
+    }
+
+    // A placeholder for the node count also marks a template, unless the file is needed as it is.
+    return isFallback || isDeclared ? nil : result.blankCount
   }
 
   /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a

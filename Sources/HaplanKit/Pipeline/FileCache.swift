@@ -38,6 +38,14 @@ final class FileCache: @unchecked Sendable {
   fileprivate let usesShortcuts: Bool
   fileprivate private(set) var provisioning: ProvisioningContext?
 
+  /// Creates a cache of the inputs, whose IDs must be their indices.
+  ///
+  /// - Parameters:
+  ///   - tree: The disk or the Git revision from which companion files are read.
+  ///   - texts: The contents that replace those in `tree`, by path.
+  ///   - isClosed: Whether `texts` holds all files, so that `tree` is never read.
+  ///   - sources: The source of each input, such as an SSH host.
+  ///   - usesShortcuts: Whether signatures and other filters may skip files.
   init(
     _ inputs: [SourceFile], in tree: any FileTree = DiskTree(), texts: [String: [UInt8]] = [:],
     isClosed: Bool = false,
@@ -45,17 +53,20 @@ final class FileCache: @unchecked Sendable {
   ) {
     self.usesShortcuts = usesShortcuts
     self.sources = sources
-    let collected = inputs.map(\.path).filter {
-      if case .host = sources[$0] { true } else { false }
+    let pathsFromHosts = inputs.map(\.path).filter { path in
+      if case .host = sources[path] { true } else { false }
     }
-    hostFiles = Dictionary(grouping: collected) { sources[$0] }
+    hostFiles = Dictionary(grouping: pathsFromHosts) { sources[$0] }
     self.isClosed = isClosed
     self.tree = tree
     files = inputs
     isRead = Array(repeating: false, count: inputs.count)
     self.texts = texts
+
     pthread_mutex_init(lock, nil)
     pthread_cond_init(turnCondition, nil)
+
+    // This comes last, because the context can already request files from the cache.
     provisioning = ProvisioningContext(
       inputs: inputs, companions: CompanionFiles(cache: self, input: 0),
       repository: ScannedRepository(inputs))
@@ -68,34 +79,63 @@ final class FileCache: @unchecked Sendable {
     lock.deallocate()
   }
 
-  /// Calls `read` with access to the companions of an input. `input` is `nil` for a file that is
-  /// read while no input is, and so waits for none.
+  /// Calls `read` with access to the companions of an input, and then marks that input as read.
+  ///
+  /// - Parameter input: The index of the input. It is `nil` for a file that is read while no input
+  ///   is, and so waits for none.
   func withCompanions<Result>(of input: Int?, _ read: (any Companions) -> Result) -> Result {
-    var own: [String]?
-    if let input, !hostFiles.isEmpty {
-      pthread_mutex_lock(lock)
-      own = hostFiles[sources[files[input].path]]
-      pthread_mutex_unlock(lock)
-    }
-    let result = read(CompanionFiles(cache: self, input: input ?? 0, hostFiles: own))
-    guard let input else { return result }
-    pthread_mutex_lock(lock)
-    isRead[input] = true
-    while firstUnread < isRead.count, isRead[firstUnread] { firstUnread += 1 }
-    pthread_cond_broadcast(turnCondition)
-    pthread_mutex_unlock(lock)
+    guard let input else { return read(CompanionFiles(cache: self, input: 0)) }
+
+    let result = read(
+      CompanionFiles(cache: self, input: input, hostFiles: pathsOnSameHost(as: input)))
+    markAsRead(input)
     return result
   }
 
-  /// Returns the file at a path, on behalf of the input with this index.
+  /// Returns the paths of all files from an input's SSH host, or `nil` if it is not from such a host.
+  private func pathsOnSameHost(as input: Int) -> [String]? {
+    if hostFiles.isEmpty { return nil }
+
+    // Another thread may be appending to `files`.
+    pthread_mutex_lock(lock)
+    defer { pthread_mutex_unlock(lock) }
+    let source = sources[files[input].path]
+    return hostFiles[source]
+  }
+
+  /// Records that an input has been read completely, and wakes the threads that wait for their turn.
+  private func markAsRead(_ input: Int) {
+    pthread_mutex_lock(lock)
+    defer { pthread_mutex_unlock(lock) }
+
+    isRead[input] = true
+    // Inputs finish in any order, so later ones may be done already.
+    while firstUnread < isRead.count, isRead[firstUnread] { firstUnread += 1 }
+    pthread_cond_broadcast(turnCondition)
+  }
+
+  /// Blocks until all inputs before this one have been read, so that new files get the same IDs in
+  /// every run. The caller must hold the lock, which is released during the wait.
+  private func waitForTurn(of input: Int) {
+    while firstUnread < input { pthread_cond_wait(turnCondition, lock) }
+  }
+
+  /// Returns the file at a path, on behalf of the input with this index, and loads it if necessary.
+  /// Returns `nil` if the file is missing or unreadable.
   fileprivate func file(_ path: String, for input: Int) -> SourceFile? {
     pthread_mutex_lock(lock)
     defer { pthread_mutex_unlock(lock) }
-    if let known = byPath[path] { return known.map { files[$0] } }
+
+    // Only a new file needs an ID, so a known or a missing one is answered without waiting.
+    if let cachedIndex = byPath[path] { return cachedIndex.map { files[$0] } }
     guard isClosed || tree.kind(of: path) == .file else { return nil }
-    while firstUnread < input { pthread_cond_wait(turnCondition, lock) }
-    if let known = byPath[path] { return known.map { files[$0] } }
+
+    waitForTurn(of: input)
+    // An earlier input may have loaded the file during the wait.
+    if let cachedIndex = byPath[path] { return cachedIndex.map { files[$0] } }
+
     guard let bytes = try? bytes(of: path) else {
+      // Remember the failure. Assigning a plain `nil` would remove the key.
       byPath[path] = .some(nil)
       return nil
     }
@@ -106,7 +146,8 @@ final class FileCache: @unchecked Sendable {
   fileprivate func add(_ origin: TemplateOrigin, at path: String, for input: Int) -> FileID {
     pthread_mutex_lock(lock)
     defer { pthread_mutex_unlock(lock) }
-    while firstUnread < input { pthread_cond_wait(turnCondition, lock) }
+
+    waitForTurn(of: input)
     let id = FileID(UInt32(files.count))
     files.append(SourceFile(id: id, path: path, bytes: origin.text.bytes, origin: origin))
     return id
@@ -135,25 +176,34 @@ final class FileCache: @unchecked Sendable {
   func paths(below directory: String, depth: Int = 12) -> [String] {
     guard depth > 0 else { return [] }
 
-    let (files, directories) = names(inDirectory: directory)
-    func paths(of names: [String]) -> [String] {
-      names.filter { !$0.hasPrefix(".") }.sorted(by: ByteSearch.isOrdered)
-        .map { directory == "." ? $0 : "\(directory)/\($0)" }
+    func visiblePaths(of names: [String]) -> [String] {
+      let visibleNames = names.filter { !$0.hasPrefix(".") }.sorted(by: ByteSearch.isOrdered)
+      return visibleNames.map { directory == "." ? $0 : "\(directory)/\($0)" }
     }
-    return paths(of: files)
-      + paths(of: directories).flatMap { self.paths(below: $0, depth: depth - 1) }
+
+    let entries = names(inDirectory: directory)
+    var result = visiblePaths(of: entries.files)
+    for subdirectory in visiblePaths(of: entries.directories) {
+      result += paths(below: subdirectory, depth: depth - 1)
+    }
+    return result
   }
 
+  /// Returns the names of the files and subdirectories in a directory; none if it cannot be listed.
   fileprivate func names(inDirectory directory: String) -> (files: [String], directories: [String])
   {
     if isClosed { return Self.names(of: Array(texts.keys), inDirectory: directory) }
     guard tree.kind(of: directory) == .directory, let entries = try? tree.list(directory) else {
       return ([], [])
     }
-    let names = Dictionary(grouping: entries.map(\.name)) { tree.kind(of: "\(directory)/\($0)") }
-    return (names[.file] ?? [], names[.directory] ?? [])
+
+    let namesByKind = Dictionary(grouping: entries.map(\.name)) {
+      tree.kind(of: "\(directory)/\($0)")
+    }
+    return (namesByKind[.file] ?? [], namesByKind[.directory] ?? [])
   }
 
+  /// Lists a directory of a file system that consists only of these `paths`.
   fileprivate static func names(of paths: [String], inDirectory directory: String) -> (
     files: [String], directories: [String]
   ) {
@@ -189,7 +239,9 @@ private final class CompanionFiles: Companions {
   var usesShortcuts: Bool { cache.usesShortcuts }
 
   func file(_ path: String) -> SourceFile? {
-    hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)?.withoutComments
+    // A path in a host's config must not lead to a local file of the same name.
+    if let hostFiles, !hostFiles.contains(path) { return nil }
+    return cache.file(path, for: input)?.withoutComments
   }
 
   func add(_ rendering: TemplateOrigin, at path: String) -> FileID? {
@@ -197,13 +249,14 @@ private final class CompanionFiles: Companions {
   }
 
   func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
-    hostFiles.map { FileCache.names(of: $0, inDirectory: directory) }
-      ?? cache.names(inDirectory: directory)
+    if let hostFiles { return FileCache.names(of: hostFiles, inDirectory: directory) }
+    return cache.names(inDirectory: directory)
   }
 
   func files(inDirectory directory: String, ending: String) -> [SourceFile] {
-    names(inDirectory: directory).files.filter { $0.hasSuffix(ending) }.compactMap {
-      file(directory == "." ? $0 : "\(directory)/\($0)")
+    let matchingNames = names(inDirectory: directory).files.filter { $0.hasSuffix(ending) }
+    return matchingNames.compactMap { name in
+      file(directory == "." ? name : "\(directory)/\(name)")
     }
   }
 }

@@ -11,10 +11,12 @@ extension Authority {
 /// Decides how far the content of a scanned file can be trusted.
 extension FileReading {
   /// Returns the highest authority (level of trust) that a file's facts can have, so that docs and
-  /// samples cannot outrank real config. Only files found by a directory scan are limited: `root` is
-  /// that directory, or `nil` for any other file.
+  /// samples cannot outrank real config.
+  ///
+  /// - Parameter root: The scanned directory in which the file was found. It is `nil` if the user
+  ///   chose the file, which is then trusted wherever it is.
   static func authorityLimit(
-    of input: FormatInput, _ result: ReadResult, root: String?
+    of input: FormatInput, result: ReadResult, root: String?
   ) -> Authority {
     guard let root else { return .highest }
 
@@ -62,14 +64,18 @@ extension FileReading {
       || PathClassifier.isAmongNotes(path, below: root)
   }
 
-  /// Returns whether a line of words is underlined, as a heading in a report is. A table's heading is in capitals.
+  /// Returns whether one of the first lines is underlined with `-` or `=`, as a heading in a report is.
   private static func hasUnderlinedHeading(_ file: SourceFile) -> Bool {
     let lines = file.lines.prefix(200).map { file.bytes[$0] }
-    return zip(lines, lines.dropFirst()).contains { heading, line in
-      line.count >= 3 && abs(line.count - heading.count) <= 2
-        && line.allSatisfy { $0.isOne(of: "-=") }
-        && heading.contains(where: \.isLowercase)
+    for (heading, underline) in zip(lines, lines.dropFirst()) {
+      let hasSimilarLength = abs(underline.count - heading.count) <= 2
+      guard underline.count >= 3, hasSimilarLength, underline.allSatisfy({ $0.isOne(of: "-=") })
+      else { continue }
+
+      // The header of a table may be underlined too, but it is in capitals.
+      if heading.contains(where: \.isLowercase) { return true }
     }
+    return false
   }
 
   /// Returns whether a file is an inventory without hosts, or its path marks it as an example.
@@ -91,8 +97,10 @@ extension FileReading {
     let isWrittenCommand = part.format == .commandLine && !part.isLive
     guard isWrittenCommand, part.anchor.file == file.id else { return false }
 
-    let before = file.bytes.prefix(Int(part.anchor.start))
-    return ["$ ", "$ sudo "].contains { before.suffix($0.utf8.count).elementsEqual($0.utf8) }
+    let textBeforeCommand = file.bytes.prefix(Int(part.anchor.start))
+    return ["$ ", "$ sudo "].contains { prompt in
+      textBeforeCommand.suffix(prompt.utf8.count).elementsEqual(prompt.utf8)
+    }
   }
 
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.
@@ -101,11 +109,14 @@ extension FileReading {
     return file.lines.contains { line in
       let text = file.bytes[line]
       // Testing the first byte rules out most lines quickly.
-      return text.first?.isLowercase == true && commands.contains { text.starts(with: $0.utf8) }
+      return text.first?.isLowercase == true
+        && setupCommands.contains { text.starts(with: $0.utf8) }
     }
   }
 
-  private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
+  private static let setupCommands = [
+    "systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi ",
+  ]
 
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {
@@ -113,9 +124,9 @@ extension FileReading {
     let embedsScript = input.hasHeredoc && !input.isShellScript
     guard embedsScript else { return false }
 
-    let keys = ["jobs", "steps", "stages", "pipelines"]
-    let kinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]
-    return keys.contains(where: input.outline.has(key:))
-      || kinds.contains { input.outline.has(kind: $0) }
+    let pipelineKeys = ["jobs", "steps", "stages", "pipelines"]
+    let jobKinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]
+    return pipelineKeys.contains(where: input.outline.has(key:))
+      || jobKinds.contains { input.outline.has(kind: $0) }
   }
 }

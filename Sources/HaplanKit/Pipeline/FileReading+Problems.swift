@@ -12,10 +12,13 @@ extension FileReading {
     if ConfigurationFinder.isName(file.name) {
       return InputProblem("this is haplan's own config file, not a cluster config", nil)
     }
-    if file.bytes.isEmpty || file.bytes.allSatisfy({ $0 == 0x20 || (0x09...0x0D).contains($0) }) {
+    if file.bytes.allSatisfy(isASCIIWhitespace) {
       return InputProblem("the file is empty", nil)
     }
-    guard let offset = ByteSearch.firstIndex(of: 0, in: file.bytes), offset < 1 << 16 else {
+
+    // A NUL byte near the start shows that the file is not UTF-8 text.
+    let maxNULOffset = 64 * 1024
+    guard let offset = ByteSearch.firstIndex(of: 0, in: file.bytes), offset < maxNULOffset else {
       return nil
     }
     let fault =
@@ -29,6 +32,11 @@ extension FileReading {
     return InputProblem("the file \(fault)", Span(file.id, offset, offset + 1))
   }
 
+  /// Returns whether a byte is a space, a tab, a line break, a vertical tab or a form feed.
+  private static func isASCIIWhitespace(_ byte: UInt8) -> Bool {
+    byte == 0x20 || (0x09...0x0D).contains(byte)
+  }
+
   /// Returns a problem for the first byte that is not valid UTF-8.
   static func encodingProblem(in file: SourceFile) -> InputProblem? {
     guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
@@ -37,11 +45,13 @@ extension FileReading {
       "the file is not UTF-8: invalid byte 0x\(byte)", Span(file.id, offset, offset + 1))
   }
 
+  /// Returns the offset of the first byte that is not valid UTF-8, or `nil` if there is none.
   private static func firstInvalidUTF8(_ bytes: [UInt8]) -> Int? {
     // Validation is nearly free for ASCII. The slow search runs only if it fails.
     if ByteSearch.isASCII(bytes) || String(validating: bytes, as: UTF8.self) != nil {
       return nil
     }
+
     var decoder = UTF8()
     var iterator = bytes.makeIterator()
     var offset = 0
@@ -58,48 +68,62 @@ extension FileReading {
   /// template syntax. Returns `nil` if the file is simply unrelated.
   static func problemOfUnsupported(_ input: FormatInput) -> InputProblem? {
     if let problem = encodingProblem(in: input.file) { return problem }
-    if let problem = input.controlFlow { return problem }
-    if let place = unversionedKindSpan(input) {
+    if let templateProblem = input.controlFlow { return templateProblem }
+    if let kindSpan = unversionedKindSpan(input) {
       return InputProblem(
         "apiVersion is missing: a spec must start with `apiVersion: \(ClusterSchema.apiVersion)`",
-        place
+        kindSpan
       )
     }
-    guard !input.isPage, looksLikeDocument(input), let problem = input.documents.problems.first
+
+    // A syntax error means nothing in a file that was never meant to be YAML or JSON.
+    guard !input.isPage, looksLikeDocument(input), let syntaxError = input.documents.problems.first
     else { return nil }
-    return problem.span.flatMap { TemplateScan.expression(in: input.file, before: $0) }.map {
-      InputProblem("this file is a template; render it first", $0)
-    } ?? problem
+
+    // If an unquoted `{{ … }}` precedes the error, report that cause instead of its symptom.
+    if let errorSpan = syntaxError.span,
+      let expression = TemplateScan.expression(in: input.file, before: errorSpan)
+    {
+      return InputProblem("this file is a template; render it first", expression)
+    }
+    return syntaxError
   }
 
-  /// Returns the next step for a file that has an error message instead of config.
+  /// Returns a problem that gives the next step, if a file has an error message instead of config.
   static func problemOfPastedError(_ input: FormatInput) -> InputProblem? {
     let name = input.file.name.inLowercase
-    if [".yaml", ".yml", ".json"].contains(where: name.hasSuffix) { return nil }
+    let isYAMLOrJSON = [".yaml", ".yml", ".json"].contains(where: name.hasSuffix)
+    if isYAMLOrJSON { return nil }
+
     if let error = input.file.knownError() {
       // An excerpt would mask most words of the error, so the problem is about the whole file.
       return InputProblem(
         "this error means that \(error.value.meaning); \(error.value.next())",
         Span(error.span.file, 0, 0))
     }
-    let isPaste =
+
+    // An unknown error is weaker evidence, so it counts only in a file that looks like saved output.
+    let isSavedOutput =
       !name.hasSubstring(".") || [".txt", ".log", ".out"].contains(where: name.hasSuffix)
-    guard isPaste, !input.outline.hasObjects, let place = input.file.unknownError else {
+    guard isSavedOutput, !input.outline.hasObjects, let errorSpan = input.file.unknownError else {
       return nil
     }
     return InputProblem(
       "this error is not one that haplan recognizes; pass the output of `kubectl get nodes -o wide` and "
         + "`\(EtcdQuery.clusterStatus.rawValue)`, or run `haplan status --ssh NODE,NODE,NODE`",
-      place)
+      errorSpan)
   }
 
   /// Returns the location of `kind` in a spec or plan request that has no `apiVersion`.
   private static func unversionedKindSpan(_ input: FormatInput) -> Span? {
+    // The text search avoids parsing a file that cannot match.
     guard input.contains("kind"), let root = input.documents.documents.first?.root,
-      root.kind == .mapping, root["apiVersion"] == nil, let kind = root["kind"],
-      [ClusterSchema.kind, "PlanRequest"].contains(kind.text), root["spec"] != nil
+      root.kind == .mapping
     else { return nil }
-    return kind.span
+    guard root["apiVersion"] == nil, let kind = root["kind"] else { return nil }
+
+    let isHaplanKind = [ClusterSchema.kind, "PlanRequest"].contains(kind.text)
+    return isHaplanKind && root["spec"] != nil ? kind.span : nil
   }
 
   /// Returns whether a file is probably meant to be YAML or JSON, based on its name or an

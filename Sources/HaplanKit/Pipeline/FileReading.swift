@@ -8,7 +8,6 @@ internal import HaplanFormats
 internal import InstallerFormats
 internal import ProvisioningFormats
 internal import Syntax
-internal import SystemCalls
 
 /// The result of reading one input file.
 struct FileReading: Sendable {
@@ -60,172 +59,76 @@ struct FileReading: Sendable {
   var isUnsupported: Bool { if case .unsupported = status { true } else { false } }
   var skipRule: AssemblyRule? { if case .skipped(let rule) = status { rule } else { nil } }
   /// The `skipRule` as a word for reports.
-  var skipReason: String? { skipRule.map { $0 == .template ? "templated" : $0.rawValue } }
+  var skipReason: String? {
+    guard let skipRule else { return nil }
+    return skipRule == .template ? "templated" : skipRule.rawValue
+  }
 
-  /// The reason why a document that may describe a cluster was not checked, and how to settle that.
+  /// The reason why a document that may describe a cluster was not checked, and how to resolve that.
   var nearMiss: String? {
-    unsupportedReason
-      ?? outcomes.firstResult { outcome in
-        guard case .notChecked(let step) = outcome.kind else { return nil }
-        return
-          "may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
-      }
+    if let unsupportedReason { return unsupportedReason }
+
+    for outcome in outcomes {
+      guard case .notChecked(let step) = outcome.kind else { continue }
+      return
+        "may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
+    }
+    return nil
   }
 
-  /// Whether the file is not an example, a backup or a template.
+  /// Whether the file counts as real config: it was not skipped, and it either contributes documents
+  /// or is neither an example nor a backup.
   var isInUse: Bool {
-    skipRule == nil && (!documents.isEmpty || (limit > .sample && backup == nil))
-  }
-
-  /// Reads the inputs in parallel.
-  static func read(
-    _ inputs: [InputList.Input], uses: [FileID: Declarations.Use] = [:], options: Options,
-    cache: FileCache
-  ) -> [FileReading] {
-    let isStrict = options.isStrict
-    var readings = Parallel.map(count: inputs.count, jobs: options.jobs) { index in
-      cache.withCompanions(of: index) {
-        read(inputs[index], use: uses[inputs[index].file.id], isStrict: isStrict, companions: $0)
-      }
-    }
-    if uses.isEmpty {
-      readTopLevelReadme(&readings, cache: cache)
-      readPagesIfAlone(&readings, cache: cache)
-      readBlankClustersIfAlone(&readings, cache: cache)
-    }
-    return readings
-  }
-
-  /// Reads the files that specs list under `sources`, unless they are already inputs.
-  static func readSources(_ readings: inout [FileReading], cache: FileCache) {
-    var known = Set(readings.map(\.file.path))
-    var sources: [(file: SourceFile, isInDirectory: Bool)] = []
-    for index in readings.indices {
-      for source in readings[index].documents.flatMap(\.part.sources) {
-        let path = source.path(besides: readings[index].file.path)
-        let contents = cache.paths(below: path)
-        for file in contents.isEmpty ? [path] : contents where known.insert(file).inserted {
-          do throws(System.Failure) {
-            sources.append((cache.add(file, try cache.bytes(of: file)), !contents.isEmpty))
-          } catch {
-            readings[index].problems.append(
-              InputProblem("source \(file) \(error.message)", source.path.span))
-          }
-        }
-      }
-    }
-
-    // All files are in the cache by now, so a config file that a unit refers to is not read twice.
-    for (file, isInDirectory) in sources {
-      let reading = cache.withCompanions(of: nil) {
-        read(InputList.Input(file: file, origin: .named), isStrict: false, companions: $0)
-      }
-      // As in a scan, a directory may have files of other tools.
-      if !isInDirectory || reading.isRecognized { readings.append(reading) }
-    }
-  }
-
-  /// Reads the top-level README as if it had been passed by name, if no config file has any facts.
-  /// Its machines are then presumably the ones that the repository is about.
-  private static func readTopLevelReadme(_ readings: inout [FileReading], cache: FileCache) {
-    if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
-
-    let index = readings.firstIndex { reading in
-      guard reading.file.name.inLowercase == "readme.md" else { return false }
-      return reading.origin.root == (PathName.directory(of: reading.file.path) ?? ".")
-    }
-    if let index { readAsNamed(&readings, index, cache: cache) }
-  }
-
-  /// Reads every page as if it had been passed by name, if the scan found no facts at all.
-  private static func readPagesIfAlone(_ readings: inout [FileReading], cache: FileCache) {
-    guard readings.allSatisfy({ $0.documents.isEmpty && $0.unrendered.isEmpty }) else { return }
-    for index in readings.indices
-    where readings[index].origin != .named && PathName.isPage(readings[index].file.name) {
-      readAsNamed(&readings, index, cache: cache)
-    }
-  }
-
-  /// Reads Cluster API templates as clusters, if the scan found no others that they would crowd out.
-  private static func readBlankClustersIfAlone(_ readings: inout [FileReading], cache: FileCache) {
-    guard readings.allSatisfy(\.documents.isEmpty) else { return }
-    for index in readings.indices
-    where readings[index].unrendered.contains(where: { $0.part.format == .clusterAPI }) {
-      readAsNamed(&readings, index, cache: cache)
-    }
-  }
-
-  private static func readAsNamed(_ readings: inout [FileReading], _ index: Int, cache: FileCache) {
-    let input = InputList.Input(file: readings[index].file, origin: readings[index].origin)
-    let page = cache.withCompanions(of: nil) {
-      read(input, isStrict: false, isFront: true, companions: $0)
-    }
-    if !page.documents.isEmpty { readings[index] = page }
-  }
-
-  /// Reads an input once for each declared cluster, if they select different inventory groups.
-  private static func read(
-    _ input: InputList.Input, use: Declarations.Use?, isStrict: Bool, companions: any Companions
-  ) -> FileReading {
-    func reading(_ groups: DeclaredGroups?) -> FileReading {
-      read(input, isStrict: isStrict, use: use, groups: groups, companions: companions)
-    }
-    guard let use, use.groups.values.contains(where: { $0 != nil }) else { return reading(nil) }
-
-    var merged: FileReading?
-    for (owner, groups) in use.groups.sorted(by: { $0.key < $1.key }) {
-      var next = reading(groups)
-      for index in next.documents.indices { next.documents[index].declaredOwner = owner }
-      if let merged { next.prepend(merged) }
-      merged = next
-    }
-    return merged ?? reading(nil)
-  }
-
-  /// Adds the result of reading the same file for another cluster.
-  private mutating func prepend(_ earlier: FileReading) {
-    documents = earlier.documents + documents
-    problems = earlier.problems + problems.filter { !earlier.problems.contains($0) }
-    if earlier.status == .read, !isRecognized || isUnsupported { status = .read }
+    guard skipRule == nil else { return false }
+    let isExampleOrBackup = limit <= .sample || backup != nil
+    return !documents.isEmpty || !isExampleOrBackup
   }
 
   /// Reads one input, and applies the decision of `FileRules` to it.
-  private static func read(
-    _ input: InputList.Input, isStrict: Bool, isFront: Bool = false, use: Declarations.Use? = nil,
+  ///
+  /// - Parameters:
+  ///   - isStrict: Whether a scanned file must be readable, as one that is passed by name must.
+  ///   - isFallback: Whether to take facts from a page or a template, for lack of anything better.
+  ///   - use: How the entries under `clusters` in `.haplan.yaml` use the file, if any does.
+  ///   - groups: The groups to read, if the file is the Ansible inventory of a declared cluster.
+  ///   - companions: The access to the files that this one refers to, such as group_vars.
+  static func read(
+    _ input: InputList.Input, isStrict: Bool, isFallback: Bool = false,
+    use: Declarations.Use? = nil,
     groups: DeclaredGroups? = nil, companions: any Companions
   ) -> FileReading {
-    let file = ExaminedFile(
-      input, isStrict: isStrict, isFront: isFront, use: use, groups: groups, companions: companions)
+    let examined = ExaminedFile(
+      input, isStrict: isStrict, isFallback: isFallback, use: use, groups: groups,
+      companions: companions)
     var reading = FileReading(file: input.file, origin: input.origin, backup: input.copy)
-    switch FileRules.decision(for: file) {
+
+    switch FileRules.decision(for: examined) {
     case .ignored: break
     case .unreadable(let problem):
       reading.problems = [problem]
       reading.status = .read
     case .notEvaluated(let reason):
-      if PathClassifier.isSample(input.file.path, below: file.root ?? ".") {
+      // An example is not worth listing under `Not checked`.
+      if PathClassifier.isSample(input.file.path, below: examined.root ?? ".") {
         reading.limit = .sample
       }
       reading.unsupportedReason = reason
-    case .parsed(let use):
-      reading.addContent(of: file)
-      reading.apply(use, to: file.input)
+    case .parsed(let decision):
+      reading.addContent(of: examined)
+      reading.apply(decision, to: examined.input)
       reading.limitClients()
     }
     return reading
   }
 
-  /// Adds what the formats have found, with the authority that the file deserves.
+  /// Adds the documents, problems, notes, objects and clients that the formats found in the file.
   private mutating func addContent(of examined: ExaminedFile) {
     let result = examined.result
-    limit = Self.authorityLimit(of: examined.input, result, root: examined.root)
+    limit = Self.authorityLimit(of: examined.input, result: result, root: examined.root)
     if examined.isBlankForm { limit = min(limit, .sample) }
-    documents = result.parts.map { [file, origin, limit] part in
-      var part = result.template == nil ? part : part.unrendered
-      part.provenance.lower(to: result.template == nil ? limit : .template)
-      return Document(part, path: file.path, root: origin.root, file: file.id)
-    }
+    documents = result.parts.map { makeDocument(from: $0, isTemplate: result.template != nil) }
 
+    // A scanned file that no format recognizes may belong to any tool, so its problems do not count.
     if result.isRecognized || examined.isNamed {
       problems = result.problems
     } else {
@@ -241,67 +144,105 @@ struct FileReading: Sendable {
     isOwnFormat = result.isOwnFormat
     readWith = examined.input.readWith
 
-    let found = ObjectReader(examined.input)
-    objects = found.objects
-    objectProblems = found.problems
-    clients = ClientReader.clients(
-      in: examined.input, startsServer: result.parts.contains { $0.format == .k3s })
+    // Webhooks and API clients can be in any file, whether or not a format recognizes it.
+    let objectReader = ObjectReader(examined.input)
+    objects = objectReader.objects
+    objectProblems = objectReader.problems
+    let isK3sConfig = result.parts.contains { $0.format == .k3s }
+    clients = ClientReader.clients(in: examined.input, startsServer: isK3sConfig)
 
     if limit == .sample, !examined.isNamed { demotePlaceholderProblems() }
   }
 
-  private mutating func apply(_ use: FileDecision.Use, to input: FormatInput) {
-    switch use {
+  /// Returns a document for a fragment of this file, with no more authority than the file has.
+  private func makeDocument(from part: ClusterFragment, isTemplate: Bool) -> Document {
+    var part = isTemplate ? part.unrendered : part
+    part.provenance.lower(to: isTemplate ? .template : limit)
+    return Document(part, path: file.path, root: origin.root, file: file.id)
+  }
+
+  /// Sets the status and the problems that follow from the decision of `FileRules` about a parsed file.
+  private mutating func apply(_ decision: FileDecision.Use, to input: FormatInput) {
+    switch decision {
     case .unrelated: break
     case .read: status = .read
     case .rejected(let problem):
       status = .read
       problems = [problem]
     case .skipped(let rule):
-      status = .skipped(rule)
-      if rule == .encrypted {
-        notes = []
-        skipCause = nil
-      } else {
-        unrendered = documents
-      }
-      documents = []
-      problems = []
+      skip(because: rule)
     case .pastedError(let error):
-      status = .unsupported(isWellFormed: true)
-      hasNextStep = true
-      problems = [error]
+      markUnsupported(withNextStep: error)
     case .unsupported where skipCause == .mergedInventory:
-      status = .unsupported(isWellFormed: true)
-      hasNextStep = true
-      problems = [AnsibleInventoryFormat.problem(ofMergedFile: file)]
+      markUnsupported(withNextStep: AnsibleInventoryFormat.problem(ofMergedFile: file))
     case .unsupported:
-      let problem = Self.problemOfUnsupported(input)
-      let hint = problem == nil ? DescriptionFormat.nearMiss(in: input) : nil
-      status = .unsupported(isWellFormed: problem == nil)
-      hasNextStep = hint != nil
-      problems.append(
-        problem ?? hint
-          ?? InputProblem("not a supported control-plane config format", file.span.emptyStart))
+      markUnsupported(input)
     }
   }
 
+  /// Skips a template or an encrypted file, which then has neither documents nor problems.
+  private mutating func skip(because rule: AssemblyRule) {
+    status = .skipped(rule)
+    if rule == .encrypted {
+      notes = []
+      skipCause = nil
+    } else {
+      // A template's documents are still used if no other file has facts.
+      unrendered = documents
+    }
+    documents = []
+    problems = []
+  }
+
+  /// Marks the file as unsupported, with a single problem that says what to do next.
+  private mutating func markUnsupported(withNextStep problem: InputProblem) {
+    status = .unsupported(isWellFormed: true)
+    hasNextStep = true
+    problems = [problem]
+  }
+
+  /// Marks the file as unsupported, and adds the most specific problem that explains why.
+  private mutating func markUnsupported(_ input: FormatInput) {
+    if let problem = Self.problemOfUnsupported(input) {
+      status = .unsupported(isWellFormed: false)
+      problems.append(problem)
+      return
+    }
+
+    // The file may be meant as a description of a cluster, in which case a hint says what it lacks.
+    let hint = DescriptionFormat.nearMiss(in: input)
+    status = .unsupported(isWellFormed: true)
+    hasNextStep = hint != nil
+    problems.append(
+      hint ?? InputProblem("not a supported control-plane config format", file.span.emptyStart))
+  }
+
+  /// Reports a file that has too many API clients, at the client that exceeds the limit, and drops
+  /// that client.
   private mutating func limitClients() {
-    guard clients.count > ClientReader.maxClients, let last = clients.popLast() else { return }
+    guard clients.count > ClientReader.maxClients, let excessClient = clients.popLast() else {
+      return
+    }
+
     let message = "more than \(ClientReader.maxClients) API clients; the rest were skipped"
-    problems.append(InputProblem(message, last.servers.first?.span))
+    problems.append(InputProblem(message, excessClient.servers.first?.span))
+    // Only the problems of a recognized file are reported.
     status = .read
   }
 
-  /// An example is meant to be filled in, so a syntax error on a line with a placeholder is a note.
+  /// Replaces the problems on lines with a placeholder by one note, because an example is meant to be
+  /// filled in.
   private mutating func demotePlaceholderProblems() {
-    let blanks =
-      problems.isEmpty ? [] : file.lines.filter { !Placeholder.find(in: file.bytes[$0]).isEmpty }
-    let count = problems.count
+    if problems.isEmpty { return }
+
+    let placeholderLines = file.lines.filter { !Placeholder.find(in: file.bytes[$0]).isEmpty }
+    let originalCount = problems.count
     problems.removeAll { [file] problem in
       guard let span = problem.span, span.file == file.id else { return false }
-      return blanks.contains { $0.lowerBound <= span.start && span.start <= $0.upperBound }
+      return placeholderLines.contains { line in
+        line.lowerBound <= span.start && span.start <= line.upperBound
+      }
     }
-    if problems.count < count { notes.append("this example has placeholders to fill in") }
+    if problems.count < originalCount { notes.append("this example has placeholders to fill in") }
   }
 }

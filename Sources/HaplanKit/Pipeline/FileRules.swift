@@ -35,67 +35,81 @@ enum FileRules {
     namedTemplate, scannedTemplate, recognizedFormat, pastedError, namedFile,
   ]
 
+  /// Returns the decision of the first rule that applies. If none does, the file is unrelated.
   static func decision(for file: ExaminedFile) -> FileDecision {
-    all.firstResult { $0(file) } ?? .parsed(.unrelated)
+    for rule in all {
+      if let decision = rule(file) { return decision }
+    }
+    return .parsed(.unrelated)
   }
 
-  /// A few invalid bytes must not hide a file that was named, or that is clearly config.
+  /// Reports an unreadable file that was named or is clearly config, so that a few invalid bytes
+  /// cannot hide it.
   private static func unreadableConfig(_ file: ExaminedFile) -> FileDecision? {
-    guard let problem = file.unreadableProblem,
-      file.isNamed || Formats.isCertain(FormatInput(file.file))
-    else { return nil }
-    return .unreadable(problem)
+    guard let problem = file.unreadableProblem else { return nil }
+    let mustBeReadable = file.isNamed || Formats.isCertain(FormatInput(file.file))
+    return mustBeReadable ? .unreadable(problem) : nil
   }
 
-  /// Every repository has files that are not text.
+  /// Ignores any other unreadable file, because every repository has files that are not text.
   private static func binaryFile(_ file: ExaminedFile) -> FileDecision? {
     file.unreadableProblem == nil ? nil : .ignored
   }
 
-  /// The excerpts in a saved report of `haplan check` would be read as a second cluster.
+  /// Ignores a saved report of `haplan check` in a scan, because its excerpts would be read as a
+  /// second cluster.
   private static func savedReport(_ file: ExaminedFile) -> FileDecision? {
     !file.isNamed && file.isSavedReport ? .ignored : nil
   }
 
-  /// A Grafana dashboard names the components that it graphs, and configures none.
+  /// Ignores a Grafana dashboard in a scan. It names the components that it graphs, and configures none.
   private static func dashboard(_ file: ExaminedFile) -> FileDecision? {
     guard !file.isNamed, file.input.looksLikeJSON else { return nil }
-    return file.input.outline.contains { $0.has("panels") && $0.has("schemaVersion") }
-      ? .ignored : nil
+    let isDashboard = file.input.outline.contains { $0.has("panels") && $0.has("schemaVersion") }
+    return isDashboard ? .ignored : nil
   }
 
-  /// A Vagrantfile is a Ruby program, so its commands and counts cannot be trusted.
+  /// Skips a Vagrantfile in a scan. It is a Ruby program, so its commands and counts cannot
+  /// be trusted.
   private static func vagrantfile(_ file: ExaminedFile) -> FileDecision? {
     guard !file.isNamed, file.file.name == "Vagrantfile" else { return nil }
     return .notEvaluated(reason: UnsupportedConfig.reason(for: file.input))
   }
 
-  /// Any other problem may disappear once the file is rendered or decrypted.
+  /// Rejects a named template or encrypted file with that one problem, because any other may disappear
+  /// once the file is rendered or decrypted.
   private static func namedTemplate(_ file: ExaminedFile) -> FileDecision? {
-    file.isNamed ? file.result.template.map { .parsed(.rejected($0)) } : nil
+    guard file.isNamed, let templateProblem = file.result.template else { return nil }
+    return .parsed(.rejected(templateProblem))
   }
 
-  /// Templates and encrypted files are normal in a repository, so a scan only lists them.
+  /// Skips a template or an encrypted file. Both are normal in a repository, so a scan only lists them.
   private static func scannedTemplate(_ file: ExaminedFile) -> FileDecision? {
-    file.result.template.map { _ in .parsed(.skipped(file.isEncrypted ? .encrypted : .template)) }
+    guard file.result.template != nil else { return nil }
+    return .parsed(.skipped(file.isEncrypted ? .encrypted : .template))
   }
 
-  /// A format has claimed the file, so its problems count too.
+  /// Reads a file that a format has claimed, so that its problems count too.
   private static func recognizedFormat(_ file: ExaminedFile) -> FileDecision? {
     guard file.result.isRecognized else { return nil }
-    let isOnlyBroken =
-      file.result.parts.isEmpty && !file.result.problems.isEmpty
-      && file.input.file.knownError() != nil
-    return (isOnlyBroken ? pastedError(file) : nil) ?? .parsed(.read)
+
+    // An error message can resemble config enough for a format to claim it, and then fail to parse.
+    let hasOnlyProblems = file.result.parts.isEmpty && !file.result.problems.isEmpty
+    if hasOnlyProblems, file.input.file.knownError() != nil, let decision = pastedError(file) {
+      return decision
+    }
+    return .parsed(.read)
   }
 
-  /// An error message is not broken YAML.
+  /// Explains a named file that holds an error message, instead of reporting it as broken YAML.
   private static func pastedError(_ file: ExaminedFile) -> FileDecision? {
-    guard file.isNamed else { return nil }
-    return FileReading.problemOfPastedError(file.input).map { .parsed(.pastedError($0)) }
+    guard file.isNamed, let problem = FileReading.problemOfPastedError(file.input) else {
+      return nil
+    }
+    return .parsed(.pastedError(problem))
   }
 
-  /// The user expects a named file to be checked, so it must not pass in silence.
+  /// Reports any remaining named file as unsupported, because the user expects it to be checked.
   private static func namedFile(_ file: ExaminedFile) -> FileDecision? {
     file.isNamed ? .parsed(.unsupported) : nil
   }

@@ -29,28 +29,40 @@ struct ScannedRepository: InventorySurroundings {
       PathClassifier.isInventory(file.path) && !PathClassifier.isInTemplateDirectory(file.path)
         && !Self.mayBePlaybook(file)
     }
-    let projects = Set(inventories.flatMap(Self.enclosingDirectories))
+    let inventoryDirectories = Set(inventories.flatMap(Self.enclosingDirectories))
     for playbook in playbooks {
-      let directories = Self.enclosingDirectories(of: playbook)
-      guard let depth = directories.firstIndex(where: projects.contains) else { continue }
-
-      let isArchived = directories[..<depth].contains {
-        PathClassifier.isArchive(PathName.base($0))
-      }
-      if isArchived || PathClassifier.isSample(playbook.path, below: directories[depth]) {
-        continue
-      }
-      playbooksByProject[directories[depth], default: []].append(playbook)
+      guard let project = Self.project(of: playbook, among: inventoryDirectories) else { continue }
+      playbooksByProject[project, default: []].append(playbook)
     }
   }
 
+  /// Returns the closest of the `inventoryDirectories` above a playbook. Returns `nil` if there is none,
+  /// or if the playbook is archived or an example, and so configures no real cluster.
+  private static func project(of playbook: SourceFile, among inventoryDirectories: Set<String>)
+    -> String?
+  {
+    let directories = enclosingDirectories(of: playbook)
+    guard let projectIndex = directories.firstIndex(where: inventoryDirectories.contains) else {
+      return nil
+    }
+
+    let project = directories[projectIndex]
+    let directoriesInProject = directories[..<projectIndex]
+    let isArchived = directoriesInProject.contains { PathClassifier.isArchive(PathName.base($0)) }
+    if isArchived || PathClassifier.isSample(playbook.path, below: project) { return nil }
+    return project
+  }
+
+  /// Returns the playbooks of the closest project above an inventory, except those for another environment.
   func playbooks(near inventory: SourceFile) -> [SourceFile] {
-    let closest = Self.enclosingDirectories(of: inventory).firstResult { playbooksByProject[$0] }
-    return (closest ?? []).filter {
-      !PathClassifier.areInOtherEnvironments($0.path, inventory.path)
+    for directory in Self.enclosingDirectories(of: inventory) {
+      guard let playbooks = playbooksByProject[directory] else { continue }
+      return playbooks.filter { !PathClassifier.areInOtherEnvironments($0.path, inventory.path) }
     }
+    return []
   }
 
+  /// Returns whether an inventory's directory has the config of an installer such as kubeadm.
   func hasInstallerConfig(beside inventory: SourceFile) -> Bool {
     func hasMarker(_ file: SourceFile) -> Bool {
       Self.installerMarkers.contains(where: file.bytes.contains)
@@ -58,6 +70,8 @@ struct ScannedRepository: InventorySurroundings {
 
     let neighbors = yamlFilesByDirectory[Self.directory(of: inventory)] ?? []
     guard neighbors.count <= Self.maxNeighbors else { return false }
+
+    // Removing comments is slow, so it only confirms a match. A playbook may merely embed such a config.
     return neighbors.filter(hasMarker).contains { file in
       hasMarker(file.withoutComments) && !Self.mayBePlaybook(file)
         && !PathClassifier.areInOtherEnvironments(file.path, inventory.path)
