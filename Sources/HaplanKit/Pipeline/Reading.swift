@@ -49,7 +49,7 @@ package struct Reading: Sendable {
   package var skipped: [CheckReport.Skipped] { inputProblems.skipped }
   /// The scanned files that were not checked, although they may describe a cluster.
   package var unchecked: [CheckReport.Skipped] {
-    outcomes.possibleClusters.map { ($0.file.path, $0.nearMiss ?? "") }
+    outcomes.possibleClusters.map { (path: $0.file.path, reason: $0.nearMiss ?? "") }
   }
   /// The number of inputs that were read, had problems, or were skipped.
   package var fileCount: Int { inputProblems.fileCount }
@@ -72,21 +72,31 @@ package struct Reading: Sendable {
   /// Returns a function that lists a cluster's files and those that were read with them, such as
   /// group_vars. Any of them can have a finding or a suppression.
   package func filesWithCompanions() -> (Cluster) -> [FileID] {
-    let companions = Dictionary(
-      inputs.lazy.filter { !$0.readWith.isEmpty }.map { ($0.file.id, $0.readWith.sorted()) }
-    ) { first, _ in first }
-    return { cluster in
-      companions.isEmpty
-        ? cluster.files : (cluster.files + cluster.files.flatMap { companions[$0] ?? [] }).uniqued
+    // The index is built once, because callers ask about every cluster.
+    var companionsByFile: [FileID: [FileID]] = [:]
+    for input in inputs where !input.readWith.isEmpty && companionsByFile[input.file.id] == nil {
+      companionsByFile[input.file.id] = input.readWith.sorted()
+    }
+
+    return { [companionsByFile] cluster in
+      if companionsByFile.isEmpty { return cluster.files }
+      let companions = cluster.files.flatMap { companionsByFile[$0] ?? [] }
+      return (cluster.files + companions).uniqued
     }
   }
 
   /// The paths of the files that the result rests on. A scan also loads others, such as an earlier report.
   package var usedPaths: [String] {
-    let used = inputs.filter { $0.origin == .named || $0.isRecognized && $0.isInUse }
-    let ids = used.map(\.file.id) + used.flatMap(\.readWith) + models.flatMap(\.files)
-    return ids.compactMap { file($0)?.path }
-      + configurations.values.flatMap { [$0.path, $0.baseline].compactMap(\.self) }
+    let usedInputs = inputs.filter { $0.origin == .named || ($0.isRecognized && $0.isInUse) }
+    let companions = usedInputs.flatMap(\.readWith)
+    let usedFiles = usedInputs.map(\.file.id) + companions + models.flatMap(\.files)
+
+    var paths = usedFiles.compactMap { file($0)?.path }
+    for configuration in configurations.values {
+      paths.append(configuration.path)
+      if let baseline = configuration.baseline { paths.append(baseline) }
+    }
+    return paths
   }
 
   /// Returns whether another input repeats the file at `path`, so that changing only one would split them.
@@ -97,24 +107,32 @@ package struct Reading: Sendable {
   /// Returns the file with this ID, or `nil` if there is none.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 
-  /// The reason why no fix can apply to a file, for each file that has one. Only part of a filtered dump is in
-  /// memory, and only in a dump does a kube-system pod have a `nodeName`.
+  /// The reason why no fix can apply to a file, for each file that has one.
   package var reasonsNotToEdit: [FileID: String] {
-    func isDump(_ file: SourceFile) -> Bool {
-      ByteSearch.contains("kube-system", in: file.bytes)
-        && (ByteSearch.contains("nodeName: ", in: file.bytes)
-          || ByteSearch.contains("\"nodeName\":", in: file.bytes))
-    }
     var reasons: [FileID: String] = [:]
     for file in files {
-      if file.sourceMap != nil {
+      // A large dump is filtered as it is loaded, so only part of it is in memory.
+      let isFiltered = file.sourceMap != nil
+      if isFiltered {
         reasons[file.id] = "the file is too large to edit"
-      } else if isDump(file), isDump(file.withoutComments) {
+        continue
+      }
+
+      // Removing comments is slow, so it only serves to confirm a match.
+      if Self.isClusterDump(file), Self.isClusterDump(file.withoutComments) {
         reasons[file.id] =
           "this file is a dump of a running cluster; edit the manifests on its nodes"
       }
     }
     return reasons
+  }
+
+  /// Returns whether a file looks like the output of `kubectl get pods`. Only there does a kube-system
+  /// pod have a `nodeName`.
+  private static func isClusterDump(_ file: SourceFile) -> Bool {
+    guard ByteSearch.contains("kube-system", in: file.bytes) else { return false }
+    return ByteSearch.contains("nodeName: ", in: file.bytes)
+      || ByteSearch.contains("\"nodeName\":", in: file.bytes)
   }
 
   /// Whether every input is a well-formed file that is not control-plane config.
@@ -139,49 +157,56 @@ extension Reading {
       configuration: options.configuration, live: options.live, collectors: options.collectors)
   }
 
-  /// Reads the inputs and assembles them into clusters. `texts` replaces the contents of referenced
-  /// files, by path. With `isClosed`, nothing is read from disk.
+  /// Reads the inputs and assembles them into clusters, by running each stage of the pipeline.
+  ///
+  /// - Parameters:
+  ///   - texts: The contents that replace those of referenced files, by path.
+  ///   - isClosed: Whether `texts` holds all files, so that nothing is read from disk.
   package static func read(
     _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], isClosed: Bool = false
   ) -> Reading {
     // Parse the files, and merge the facts of the relevant ones into clusters.
-    let read = ReadFiles(list, options, texts: texts, isClosed: isClosed)
+    let read = ReadFiles(list, options: options, texts: texts, isClosed: isClosed)
     let selected = SelectedFiles(read, testData: list.testData)
-    let assembled = AssembledClusters(selected, options)
+    let assembled = AssembledClusters(selected, options: options)
 
     // Record the outcome and the problems of each file.
-    var outcomes = FileOutcomes(selected, assembled, options, list)
+    var outcomes = FileOutcomes(selected, assembled: assembled, list: list, options: options)
     var problems = InputProblems(
-      list, outcomes, read.declarations, models: assembled.models, files: selected.files,
-      isStrict: options.isStrict)
+      list, outcomes: outcomes, declarations: read.declarations, models: assembled.models,
+      files: selected.files, isStrict: options.isStrict)
+
+    // Some templates can be checked outside any cluster, and then no longer count as skipped.
     let templates = RemainingTemplates(
       outcomes.inputs, besides: assembled.models, isUnrendered: problems.isUnrendered,
       cache: read.cache)
-    problems.count(checked: outcomes.record(checked: templates.checked))
+    let checkedTemplates = outcomes.record(checked: templates.checked)
+    problems.count(checked: checkedTemplates)
 
     // Apply the user's policy to each cluster, and find the components that fail to start.
-    let located = ClusterSites.locating(
-      assembled.models, outcomes, read, list, files: selected.files, options)
+    let located = ClusterSites.addingSites(
+      to: assembled.models, outcomes: outcomes, configurations: read.configurations, list: list,
+      files: selected.files, options: options)
     let policy = AppliedPolicy(
       located, files: read.cache.files, configurations: read.configurations,
-      scope: PolicyScope(located, outcomes), options)
+      scope: PolicyScope(located, outcomes), options: options)
     let started = CheckedStartup(
       policy, webhooks: assembled.assembly.objects.unplaced, problems: problems,
-      named: list.namedFiles, options)
+      namedFiles: list.namedFiles, options: options)
 
-    let notices =
-      read.notices + selected.notices + outcomes.notices(of: assembled.assembly)
-      + outcomes.notices(forListed: read.declarations) + policy.notices
-      + outcomes.hints(besides: started.models)
+    var notices = read.notices + selected.notices
+    notices += outcomes.notices(of: assembled.assembly)
+    notices += outcomes.notices(forListed: read.declarations)
+    notices += policy.notices
+    notices += outcomes.hints(besides: started.models)
+
     return Reading(
       options: options, files: policy.files, namedFiles: list.namedFiles, freshness: list.freshness,
       sources: list.sources, describedClusters: started.models.clusters,
       incompleteClusters: started.models.incompleteClusters, silentRules: started.silentRules,
-      templates: templates,
-      outcomes: outcomes,
-      inputProblems: problems, notices: notices, testData: selected.testData,
-      machines: assembled.assembly.machines, configurations: read.configurations,
-      faults: list.faults + read.declarations.faults)
+      templates: templates, outcomes: outcomes, inputProblems: problems, notices: notices,
+      testData: selected.testData, machines: assembled.assembly.machines,
+      configurations: read.configurations, faults: list.faults + read.declarations.faults)
   }
 
   /// Returns the notices. Only verbose ones name the assembly rules.
@@ -191,13 +216,19 @@ extension Reading {
 
   /// A line for each cluster and each skipped file, for `--verbose`.
   package var verboseLines: [String] {
-    models.map { cluster in
-      let own = cluster.stated.isDescription ? "description" : "spec"
-      let formats = cluster.formats.map { $0 == .haplan ? own : $0.rawValue }.joined(
-        separator: ", ")
-      let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
-      return "read the cluster \(cluster.name) from \(paths) (\(formats))"
-    } + skipped.map { "\($0.path): skipped (\($0.reason))" }
+    let clusterLines = models.map(verboseLine(for:))
+    let skippedLines = skipped.map { "\($0.path): skipped (\($0.reason))" }
+    return clusterLines + skippedLines
+  }
+
+  /// Returns the line that lists the files and the formats from which a cluster was read.
+  private func verboseLine(for cluster: Cluster) -> String {
+    // Specs and descriptions share one format, but the user knows them by different names.
+    let haplanFormatName = cluster.stated.isDescription ? "description" : "spec"
+    let formatNames = cluster.formats.map { $0 == .haplan ? haplanFormatName : $0.rawValue }
+    let formats = formatNames.joined(separator: ", ")
+    let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
+    return "read the cluster \(cluster.name) from \(paths) (\(formats))"
   }
 
   /// Returns the contents of the input at a path, or `nil` if it was not read.
@@ -208,11 +239,13 @@ extension Reading {
   /// The contents of all inputs and config files by path, for detecting changes.
   package var textsByPath: [String: [UInt8]] {
     var texts: [String: [UInt8]] = [:]
+    // A file with an origin is a rendered template, which exists only in memory.
     for file in files where file.origin == nil { texts[file.path] = file.bytes }
     for configuration in configurations.values {
       texts[configuration.path] = try? System.read(
         configuration.path, limit: ConfigurationFinder.maxBytes)
     }
+    // An invalid config is not among the `configurations`, but correcting it is a change too.
     for fault in faults { texts[fault.file.path] = fault.file.bytes }
     return texts
   }

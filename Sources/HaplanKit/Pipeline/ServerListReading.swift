@@ -21,17 +21,23 @@ package struct ServerListReading {
   /// Reads a file without any `.haplan.yaml`.
   package init?(_ file: SourceFile) { self.init(file, configuration: nil, options: Options()) }
 
+  /// Reads a server list, and applies `configuration` and `options` to its cluster. Returns `nil` if
+  /// the file is not a server list.
   private init?(_ file: SourceFile, configuration: Configuration?, options: Options) {
-    guard let list = FileCache([file]).withCompanions(of: nil, { ServerList(file, companions: $0) })
-    else { return nil }
+    let parsedList = FileCache([file]).withCompanions(of: nil) { ServerList(file, companions: $0) }
+    guard let list = parsedList else { return nil }
     self.list = list
+
     let name = file.path == InputGatherer.standardInputName ? "cluster" : PathName.stem(file.path)
-    let clusters =
-      list.problems.isEmpty ? [Cluster(merging: [list.part], name: name) { _ in file }] : []
-    cluster =
-      AppliedPolicy(
-        ClusterModels(clusters: clusters, incompleteClusters: []), files: [file],
-        configurations: configuration.map { [file.id: $0] } ?? [:], scope: PolicyScope(), options
-      ).models.clusters.first
+    var models = ClusterModels(clusters: [], incompleteClusters: [])
+    if list.problems.isEmpty {
+      models.clusters = [Cluster(merging: [list.part], name: name) { _ in file }]
+    }
+
+    var configurations: [FileID: Configuration] = [:]
+    if let configuration { configurations[file.id] = configuration }
+    let policy = AppliedPolicy(
+      models, files: [file], configurations: configurations, scope: PolicyScope(), options: options)
+    cluster = policy.models.clusters.first
   }
 }

@@ -16,32 +16,47 @@ struct AppliedPolicy {
   /// The IDs of the config files that are among `files`, by path.
   private var configurationIDs: [String: FileID] = [:]
 
+  /// Applies the failure rates, the requirements and the profile of the run to the `given` models.
+  ///
+  /// - Parameter scope: Decides which models are exempt from the requirements.
   init(
     _ given: ClusterModels, files: [SourceFile], configurations: [FileID: Configuration],
-    scope: PolicyScope, _ options: Options
+    scope: PolicyScope, options: Options
   ) {
-    (self.models, self.files, self.configurations) = (given, files, configurations)
+    self.models = given
+    self.files = files
+    self.configurations = configurations
     settings = RuleSettings(options, configurations: configurations, files: files)
+
     if !options.failureRates.isEmpty {
       self.models = given.replacing(with: given.all.map { $0.assuming(options.failureRates) })
     }
-    let hasPolicy = configurations.values.contains { $0.hasClusterPolicy }
-    guard hasPolicy || options.hasRequirements || options.profile != nil else { return }
 
-    // A config that declares clusters is among the files already.
+    let hasConfiguredPolicy = configurations.values.contains { $0.hasClusterPolicy }
+    guard hasConfiguredPolicy || options.hasRequirements || options.profile != nil else { return }
+
+    // A config that declares clusters is among the files already, and must not be added again.
     for id in models.all.compactMap(\.stated.declaration?.name.span.file) {
       if let path = files[id]?.path { configurationIDs[path] = id }
     }
+    addRequirementsAndProfiles(flagRequirements: Self.requirements(ofFlags: options), scope: scope)
+    noteIdleOverrides(options)
+  }
 
-    let flags = Self.requirements(ofFlags: options)
-    var result = models.all
+  /// Gives each model its chosen profile, and the requirements of its configs and of the command line.
+  private mutating func addRequirementsAndProfiles(
+    flagRequirements: [Requirements], scope: PolicyScope
+  ) {
+    var updatedModels = models.all
     for (index, model) in models.all.enumerated() {
+      // The incomplete models follow the clusters in `all`.
       let isIncomplete = index >= models.clusters.count
       if isIncomplete, !scope.covers(incomplete: model) { continue }
 
-      var added = configuredRequirements(of: model) + flags
-      if !isIncomplete, !added.isEmpty, !scope.covers(cluster: model) {
-        added = []
+      var requirements = configuredRequirements(of: model) + flagRequirements
+      // An exempt cluster still gets a verdict, so say why it is not held to the requirements.
+      if !isIncomplete, !requirements.isEmpty, !scope.covers(cluster: model) {
+        requirements = []
         notices.append(
           Notice(
             "the requirements do not apply to \(model.name), which only notes or examples describe")
@@ -49,12 +64,11 @@ struct AppliedPolicy {
       }
 
       let profile = settings.chosenProfile(of: model)
-      guard !added.isEmpty || profile != nil else { continue }
-      result[index] = model.requiring(
-        added, profile: profile, isIllustrative: scope.isIllustrative(model))
+      guard !requirements.isEmpty || profile != nil else { continue }
+      updatedModels[index] = model.requiring(
+        requirements, profile: profile, isIllustrative: scope.isIllustrative(model))
     }
-    self.models = models.replacing(with: result)
-    noteIdleOverrides(options)
+    models = models.replacing(with: updatedModels)
   }
 
   /// Returns the requirements that the configs set for a cluster, and adds those configs to `files`.
@@ -62,49 +76,65 @@ struct AppliedPolicy {
     var result: [Requirements] = []
     for (configuration, policies) in settings.policies(for: cluster) {
       for requirements in policies.compactMap(\.requirements) {
-        let id = configurationIDs[configuration.path] ?? FileID(UInt32(files.count))
-        if configurationIDs.updateValue(id, forKey: configuration.path) == nil {
-          files.append(SourceFile(id: id, path: configuration.path, bytes: configuration.bytes))
-        }
-        result.append(requirements.located(in: id))
+        result.append(requirements.located(in: register(configuration)))
       }
     }
     return result
   }
 
-  /// Locates each flag in a file that does not exist, which is how rules recognize it as a flag.
-  private static func requirements(ofFlags options: Options) -> [Requirements] {
-    func span(ofFlagAt index: Int) -> Span { Span(FileID(.max), index, index) }
+  /// Returns the ID of a config file. On first use, adds it to `files` so that findings can point into it.
+  private mutating func register(_ configuration: Configuration) -> FileID {
+    if let id = configurationIDs[configuration.path] { return id }
 
-    let failures = options.survive.enumerated().map { index, flag in
-      Requirements(
-        survive: [
-          .init(failures: flag.failures, service: flag.service, span: span(ofFlagAt: index))
-        ],
-        duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
-    }
-    guard let limit = options.takeoverLimit else { return failures }
-
-    let takeover = Requirements(
-      survive: [], duringMaintenance: nil, unavailability: nil,
-      controllerTakeover: Located(limit, span(ofFlagAt: failures.count)))
-    return failures + [takeover]
+    let id = FileID(UInt32(files.count))
+    configurationIDs[configuration.path] = id
+    files.append(SourceFile(id: id, path: configuration.path, bytes: configuration.bytes))
+    return id
   }
 
-  /// Reports overrides that match no cluster, because a mistyped path would disable a policy
-  /// silently. This is only known when the config's whole directory was scanned.
+  /// Returns the requirements that `--survive` and `--failover` state.
+  private static func requirements(ofFlags options: Options) -> [Requirements] {
+    // Each flag is located in a file that does not exist, which is how rules recognize it as a flag.
+    func span(ofFlagAt index: Int) -> Span { Span(FileID(.max), index, index) }
+
+    var result: [Requirements] = []
+    for (index, flag) in options.survive.enumerated() {
+      let survive = Requirements.Survive(
+        failures: flag.failures, service: flag.service, span: span(ofFlagAt: index))
+      result.append(
+        Requirements(
+          survive: [survive], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil))
+    }
+
+    if let limit = options.takeoverLimit {
+      let takeover = Located(limit, span(ofFlagAt: options.survive.count))
+      result.append(
+        Requirements(
+          survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: takeover))
+    }
+    return result
+  }
+
+  /// Reports overrides that match no cluster, because a mistyped path would disable a policy silently.
   private mutating func noteIdleOverrides(_ options: Options) {
     var finder = ConfigurationFinder(.none)
-    let roots = (options.paths.isEmpty ? ["."] : options.paths).map { finder.absolute($0) }
-    let paths = models.all.flatMap(settings.paths)
-    let distinct = Dictionary(configurations.values.map { ($0.path, $0) }) { first, _ in first }
-    for (name, configuration) in distinct.sorted(by: { $0.key < $1.key })
-    where roots.contains(where: { "\(configuration.directory)/".hasPrefix("\($0)/") }) {
-      let below = paths.compactMap(configuration.below)
-      for entry in configuration.overrides where !below.contains(where: entry.matches) {
+    let scannedPaths = options.paths.isEmpty ? ["."] : options.paths
+    let scannedRoots = scannedPaths.map { finder.absolute($0) }
+    let clusterPaths = models.all.flatMap(settings.paths)
+    let distinctConfigurations = Array(configurations.values).uniqued(by: \.path)
+
+    for configuration in distinctConfigurations.sorted(by: { $0.path < $1.path }) {
+      // After a partial scan, an override may match a cluster that was not read.
+      let wasFullyScanned = scannedRoots.contains { root in
+        "\(configuration.directory)/".hasPrefix("\(root)/")
+      }
+      guard wasFullyScanned else { continue }
+
+      let relativePaths = clusterPaths.compactMap(configuration.below)
+      for entry in configuration.overrides where !relativePaths.contains(where: entry.matches) {
+        let patterns = entry.paths.joined(separator: ", ")
         notices.append(
-          Notice(
-            "\(name): the override for \(entry.paths.joined(separator: ", ")) matches no cluster"))
+          Notice("\(configuration.path): the override for \(patterns) matches no cluster"))
       }
     }
   }
@@ -113,10 +143,14 @@ struct AppliedPolicy {
 extension Cluster {
   /// Returns the cluster with these failure rates in place of its own for the same types.
   fileprivate func assuming(_ rates: [String: FailureRate]) -> Cluster {
+    let ownClassRates = stated.failureRates?.classes ?? [:]
+    let ownElementRates = stated.failureRates?.elements ?? [:]
+
     var stated = stated
     stated.failureRates = FailureRates(
-      classes: rates.merging(stated.failureRates?.classes ?? [:]) { given, _ in given },
-      elements: (stated.failureRates?.elements ?? [:]).filter { rates[$0.key] == nil })
+      classes: rates.merging(ownClassRates, uniquingKeysWith: { given, _ in given }),
+      elements: ownElementRates.filter { name, _ in rates[name] == nil })
+    // The variant that assumes defaults for missing facts needs the same rates.
     return with(supposed: { $0.assuming(rates) }, stated: stated)
   }
 
@@ -124,10 +158,15 @@ extension Cluster {
   func requiringOnly(_ requirements: Requirements) -> Cluster {
     var stated = stated
     stated.requirements = requirements.normalizingClassNames(levels)
+    // The variant that assumes defaults for missing facts needs the same requirements.
     return with(supposed: { $0.requiringOnly(requirements) }, stated: stated)
   }
 
   /// Returns the cluster with these requirements added to its own.
+  ///
+  /// - Parameters:
+  ///   - profile: The profile that the user selected, if any.
+  ///   - isIllustrative: Whether only notes or examples list the cluster's nodes.
   func requiring(_ added: [Requirements], profile: Profile?, isIllustrative: Bool = false)
     -> Cluster
   {
@@ -135,9 +174,11 @@ extension Cluster {
     stated.selectedProfile = profile
     stated.isIllustrative = isIllustrative
     for requirements in added {
-      let named = requirements.normalizingClassNames(levels)
-      stated.requirements = stated.requirements?.adding(named) ?? named
+      let normalized = requirements.normalizingClassNames(levels)
+      stated.requirements = stated.requirements?.adding(normalized) ?? normalized
     }
+
+    // The variant that assumes defaults for missing facts needs the same requirements.
     return with(
       supposed: { $0.requiring(added, profile: profile, isIllustrative: isIllustrative) },
       stated: stated)

@@ -29,56 +29,79 @@ struct AssembledClusters {
   /// The problems that only show when files are combined.
   let problems: [InputProblem]
 
-  init(_ selected: SelectedFiles, _ options: Options) {
+  /// Groups the selected documents into clusters, and merges the facts of each.
+  init(_ selected: SelectedFiles, options: Options) {
     readings = Self.addingDocumentIfAlone(selected.readings)
     var documents = readings.flatMap(\.documents)
     if let version = options.kubernetesVersion {
       documents = documents.map { $0.upgraded(to: version) }
     }
-    var settings = Assembly.Options()
-    settings.merges = options.merges
-    settings.declared = selected.declared
-    settings.controlPlanes = options.controlPlanes
-    settings.currentDirectory = System.currentDirectoryName
-    settings.otherFiles = readings.filter { !$0.isRecognized }.map(\.file)
-    settings.attachments = Self.attachments(
-      of: readings, excluding: Set(selected.exclusions.map(\.file)))
-    settings.map = { Parallel.map(count: $0, jobs: options.jobs, $1) }
-    assembly = Assembly(documents, options: settings) { [files = selected.files] in files[$0] }
-    let oversized = (assembly.clusters + assembly.incompleteClusters).filter(
-      MachineLimit.isExceeded)
+
+    let assemblyOptions = Self.assemblyOptions(for: readings, selected: selected, options: options)
+    let files = selected.files
+    assembly = Assembly(documents, options: assemblyOptions) { files[$0] }
+
+    // A model with too many machines to evaluate is reported as a problem instead.
+    let allModels = assembly.clusters + assembly.incompleteClusters
+    let oversized = allModels.filter(MachineLimit.isExceeded)
     problems = assembly.problems + oversized.map { MachineLimit.problem(at: $0.anchor) }
+
+    let clusters = assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
+    let incompleteClusters = assembly.incompleteClusters.filter { !MachineLimit.isExceeded(by: $0) }
     models = ClusterModels(
-      clusters: assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
-        .map { StarterSpec.marking($0, files: selected.files) },
-      incompleteClusters: assembly.incompleteClusters.filter { !MachineLimit.isExceeded(by: $0) })
+      clusters: clusters.map { StarterSpec.marking($0, files: files) },
+      incompleteClusters: incompleteClusters)
   }
 
-  private static func attachments(of readings: [FileReading], excluding excluded: Set<FileID> = [])
+  /// Returns everything that assembly needs besides the documents.
+  private static func assemblyOptions(
+    for readings: [FileReading], selected: SelectedFiles, options: Options
+  ) -> Assembly.Options {
+    var result = Assembly.Options()
+    result.merges = options.merges
+    result.declared = selected.declared
+    result.controlPlanes = options.controlPlanes
+    result.currentDirectory = System.currentDirectoryName
+    result.otherFiles = readings.filter { !$0.isRecognized }.map(\.file)
+    let excludedFiles = Set(selected.exclusions.map(\.file))
+    result.attachments = attachments(of: readings, excludedFiles: excludedFiles)
+    // Assembly does not depend on `SystemCalls`, so it gets the parallel map from here.
+    result.map = { count, transform in Parallel.map(count: count, jobs: options.jobs, transform) }
+    return result
+  }
+
+  /// Returns the objects (such as webhooks) and the API clients of each file in use that has any.
+  ///
+  /// - Parameter excludedFiles: The files from which selection has excluded documents. If such a file
+  ///   has none left, its clients are excluded too.
+  private static func attachments(of readings: [FileReading], excludedFiles: Set<FileID> = [])
     -> [Attachment]
   {
     readings.compactMap { reading in
-      guard !reading.objects.isEmpty || !reading.clients.isEmpty, reading.isInUse else {
-        return nil
-      }
-      let isExcluded = reading.documents.isEmpty && excluded.contains(reading.file.id)
+      let hasObjectsOrClients = !reading.objects.isEmpty || !reading.clients.isEmpty
+      guard hasObjectsOrClients, reading.isInUse else { return nil }
+
+      let isFullyExcluded = reading.documents.isEmpty && excludedFiles.contains(reading.file.id)
       return Attachment(
         file: reading.file, isNamed: reading.origin == .named,
         hasDocuments: !reading.documents.isEmpty,
-        objects: reading.objects, clients: isExcluded ? [] : reading.clients)
+        objects: reading.objects, clients: isFullyExcluded ? [] : reading.clients)
     }
   }
 
-  /// Lets webhooks that were passed by name be checked without any description of a control plane.
+  /// Adds an empty document to the first named file with webhooks, if no file describes a control plane.
+  /// The rules run on clusters, so the webhooks need a document from which one is assembled.
   private static func addingDocumentIfAlone(_ readings: [FileReading]) -> [FileReading] {
     guard readings.allSatisfy(\.documents.isEmpty) else { return readings }
-    let named = Set(attachments(of: readings).withRelevantObjects.filter(\.isNamed).map(\.file.id))
-    for (index, reading) in readings.enumerated() where named.contains(reading.file.id) {
-      guard
-        let span = reading.objects.webhooks.first?.name.span ?? reading.objectProblems.first?.span
-      else { continue }
+
+    let namedAttachments = attachments(of: readings).withRelevantObjects.filter(\.isNamed)
+    let namedFiles = Set(namedAttachments.map(\.file.id))
+    for (index, reading) in readings.enumerated() where namedFiles.contains(reading.file.id) {
+      let anchor = reading.objects.webhooks.first?.name.span ?? reading.objectProblems.first?.span
+      guard let anchor else { continue }
+
       var result = readings
-      result[index].documents = [Document(forObjectsAt: span, path: reading.file.path)]
+      result[index].documents = [Document(forObjectsAt: anchor, path: reading.file.path)]
       return result
     }
     return readings

@@ -12,74 +12,101 @@ struct CheckedStartup: Sendable {
   /// For each model, the `StartupFailures` rules that found nothing.
   let silentRules: [[any Rule.Type]]
 
-  private typealias Result = (
-    refused: [Invocation], silentRules: [any Rule.Type], doubts: [FindingDoubt]
-  )
-
-  /// `webhooks` are the models of the webhooks that belong to no cluster, to which no policy applies.
+  /// Runs the startup rules on every model, in parallel.
+  ///
+  /// - Parameter webhooks: The models of the webhooks that belong to no cluster, to which no policy applies.
   init(
-    _ policy: AppliedPolicy, webhooks: [Cluster], problems: InputProblems, named: Set<FileID>,
-    _ options: Options
+    _ policy: AppliedPolicy, webhooks: [Cluster], problems: InputProblems, namedFiles: Set<FileID>,
+    options: Options
   ) {
-    let all = ClusterModels(
+    let uncheckedModels = ClusterModels(
       clusters: policy.models.clusters,
       incompleteClusters: policy.models.incompleteClusters + webhooks)
-    // The model itself has no clock.
+
+    // The model itself has no clock, so it needs the time at which to check its certificates.
     let time = options.asOf ?? System.secondsSince1970
-    let clusters = all.all.map {
-      $0.withUpkeepDependencies(at: time, isRequested: options.asOf != nil)
+    let clusters = uncheckedModels.all.map { cluster in
+      cluster.withUpkeepDependencies(at: time, isRequested: options.asOf != nil)
     }
-    guard !problems.isUnrendered else {
-      (models, silentRules) = (
-        all.replacing(with: clusters), clusters.map { _ in StartupFailures.rules }
-      )
+
+    // No component reads a template as it is, so the startup rules count as passed.
+    if problems.isUnrendered {
+      models = uncheckedModels.replacing(with: clusters)
+      silentRules = Array(repeating: StartupFailures.rules, count: clusters.count)
       return
     }
-    let (files, settings) = (policy.files, policy.settings)
-    let misread = problems.all.compactMap(\.problem.misread)
-    @Sendable func check(
-      _ cluster: Cluster
-    ) -> Result {
-      let needsDoubts = cluster.stated.requirements != nil || options.comparesDesigns
-      return Self.startupFailures(
-        of: cluster, files, named, settings, misread, needsDoubts: needsDoubts)
+
+    let checker = StartupChecker(
+      files: policy.files, namedFiles: namedFiles, settings: policy.settings,
+      misreadSpans: problems.all.compactMap(\.problem.misread),
+      comparesDesigns: options.comparesDesigns)
+    let results = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
+      checker.check(clusters[index])
     }
-    let checked = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
-      let (refused, silent, doubts) = check(clusters[index])
-      let doubted = clusters[index].with(doubts: doubts)
-      guard !refused.isEmpty else { return (cluster: doubted, silent: silent) }
-      let cluster = doubted.withStartupFailures(refused).with(supposed: {
-        $0.withStartupFailures(check($0).refused)
-      })
-      return (cluster, silent)
-    }
-    models = all.replacing(with: checked.map(\.cluster))
-    silentRules = checked.map(\.silent)
+    models = uncheckedModels.replacing(with: results.map(\.cluster))
+    silentRules = results.map(\.silentRules)
+  }
+}
+
+/// Runs the rules that detect a component which fails to start.
+private struct StartupChecker: Sendable {
+  /// The outcome of the rules for one cluster.
+  private struct Outcome {
+    /// The invocations that reject their config.
+    let refused: [Invocation]
+    /// The rules that found nothing.
+    let silentRules: [any Rule.Type]
+    /// The findings that may keep a requirement from being proven.
+    var doubts: [FindingDoubt] = []
   }
 
-  private static func startupFailures(
-    of cluster: Cluster, _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings,
-    _ misread: [Span], needsDoubts: Bool
-  ) -> Result {
+  let files: [SourceFile]
+  let namedFiles: Set<FileID>
+  let settings: RuleSettings
+  /// The text that parses differently than its author intended.
+  let misreadSpans: [Span]
+  let comparesDesigns: Bool
+
+  /// Returns the cluster with its startup failures recorded, and the rules that found nothing.
+  func check(_ cluster: Cluster) -> (cluster: Cluster, silentRules: [any Rule.Type]) {
+    let outcome = runRules(on: cluster)
+    var checked = cluster.with(doubts: outcome.doubts)
+    if !outcome.refused.isEmpty {
+      // A variant that assumes defaults for missing facts has its own invocations, so check it too.
+      checked = checked.withStartupFailures(outcome.refused).with(supposed: { variant in
+        variant.withStartupFailures(runRules(on: variant).refused)
+      })
+    }
+    return (checked, outcome.silentRules)
+  }
+
+  /// Runs the startup rules on a cluster. A finding that is ignored, suppressed or about misread text
+  /// does not count as a failure.
+  private func runRules(on cluster: Cluster) -> Outcome {
     let view = ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
-      namedFiles: named)
-    // An inventory's flags are in group_vars, which are not among the cluster's own files.
+      namedFiles: namedFiles)
+
+    // An inventory's flags are in group_vars, which are not among the cluster's own files. Most
+    // clusters have no finding, so the files are searched for suppressions only on demand.
     lazy var flagFiles =
       (cluster.files + cluster.flagSets.flatMap(\.flags).map(\.nameSpan.file)).uniqued
-    lazy var comments = SuppressionReview(files: flagFiles.compactMap { files[$0] }) {
+    lazy var suppressions = SuppressionReview(files: flagFiles.compactMap { files[$0] }) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
-    func isAccepted(_ rule: RuleMetadata, _ risk: Risk, _ place: Span) -> Bool {
-      settings.isIgnored(rule, in: place.file)
-        || comments.accepts(rule.name, about: risk, in: cluster.identity, at: place)
-        || misread.contains { $0.overlaps(place) }
+    func isAccepted(_ rule: RuleMetadata, _ risk: Risk, _ span: Span) -> Bool {
+      settings.isIgnored(rule, in: span.file)
+        || suppressions.accepts(rule.name, about: risk, in: cluster.identity, at: span)
+        || misreadSpans.contains { $0.overlaps(span) }
     }
 
     let (refused, silentRules) = StartupFailures.check(view, isAccepted: isAccepted)
-    guard needsDoubts else { return (refused, silentRules, []) }
+    var outcome = Outcome(refused: refused, silentRules: silentRules)
 
-    let doubts = FindingDoubts.all(in: view, skipping: silentRules, isAccepted: isAccepted)
-    return (refused, silentRules, doubts)
+    // Doubts matter only to requirements, which in a comparison may come from another design.
+    if cluster.stated.requirements != nil || comparesDesigns {
+      outcome.doubts = FindingDoubts.all(in: view, skipping: silentRules, isAccepted: isAccepted)
+    }
+    return outcome
   }
 }

@@ -37,91 +37,132 @@ struct ClusterSites {
   private var fileCounts: [String: Int] = [:]
   private var finder = ConfigurationFinder(.none)
 
-  /// Returns the models, each with its site.
-  static func locating(
-    _ models: ClusterModels, _ outcomes: FileOutcomes, _ read: ReadFiles, _ list: InputList,
-    files: [SourceFile], _ options: Options
+  /// Returns the models, each with its `ClusterSite`: where the user can state more facts about it, and
+  /// which arguments pass it to another command.
+  static func addingSites(
+    to models: ClusterModels, outcomes: FileOutcomes, configurations: [FileID: Configuration],
+    list: InputList, files: [SourceFile], options: Options
   ) -> ClusterModels {
     var sites = ClusterSites(
-      list: list, configurations: read.configurations, files: files, isMerged: options.merges)
-    sites.index(models, outcomes)
-    let all = models.all
-    var holders = EndpointHolders(files: files, clusters: all)
-    lazy var checkedHosts = HostTable(
-      all.flatMap(\.nodes).flatMap { [$0.name] + $0.addresses.map(\.value) })
+      list: list, configurations: configurations, files: files, isMerged: options.merges)
+    sites.buildIndexes(of: models, outcomes: outcomes)
+
+    let clusters = models.all
+    let isOnlyCluster = clusters.count == 1
+    var holders = EndpointHolders(files: files, clusters: clusters)
+    lazy var checkedHosts = hostTable(of: clusters)
     var listedGroups: Set<Span> = []
 
-    return models.replacing(
-      with: all.map { cluster in
-        var stated = cluster.stated
-        // Another file or entry may describe a group's hosts, and clusters may share one inventory.
-        stated.uncheckedGroups = stated.uncheckedGroups.filter { group in
-          !(group.hosts + group.addresses).contains(where: checkedHosts.contains)
-            && listedGroups.insert(group.name.span).inserted
-        }
-        stated.site = sites.site(of: cluster)
-        var input = options.commandInput
-        if all.count > 1 {
-          input.paths = sites.ownPaths(of: cluster)
-          input.merges = input.paths.count > 1
-        } else if input.paths.isEmpty, options.collectors.isEmpty {
-          input.paths = ["."]
-        }
-        stated.site?.input = input
-        if all.count == 1 { stated.site?.queryError = list.queryError }
-        if stated.site?.isScanned == true,
-          stated.balancersStatedAt == nil || cluster.balancers.allSatisfy({ $0.kind == .nodeLocal })
-        {
-          stated.site?.holder = holders.holder(of: cluster)
-        }
-        return cluster.with(stated: stated)
-      })
+    var located: [Cluster] = []
+    for cluster in clusters {
+      var stated = cluster.stated
+      stated.uncheckedGroups = stated.uncheckedGroups.filter { group in
+        // Another file or entry may describe the group's hosts.
+        let isChecked = (group.hosts + group.addresses).contains(where: checkedHosts.contains)
+        // Clusters may share one inventory, so only the first of them lists the group.
+        return !isChecked && listedGroups.insert(group.name.span).inserted
+      }
+
+      var site = sites.site(of: cluster)
+      site.input = sites.commandInput(for: cluster, isOnlyCluster: isOnlyCluster, options: options)
+      if isOnlyCluster { site.queryError = list.queryError }
+      if site.isScanned, lacksSharedLoadBalancer(cluster) {
+        site.holder = holders.holder(of: cluster)
+      }
+      stated.site = site
+      located.append(cluster.with(stated: stated))
+    }
+    return models.replacing(with: located)
   }
 
-  private mutating func index(_ models: ClusterModels, _ outcomes: FileOutcomes) {
-    for input in outcomes.inputs where input.isRecognized {
-      let id = input.file.id
-      guard !input.documents.isEmpty || !input.objects.isEmpty || !input.clients.isEmpty,
-        [.member, .shared, .fragment].contains(outcomes.dispositions[id]?.outcome),
-        !input.documents.isEmpty || outcomes.dispositions[id]?.rule != .ansibleTemplate
-      else { continue }
-      for file in Set(input.documents.map(\.part.anchor.file) + [id]) {
-        inputs[file, default: []].append(Input(input))
-      }
+  /// Returns the names and the addresses of all nodes of these clusters.
+  private static func hostTable(of clusters: [Cluster]) -> HostTable {
+    let nodes = clusters.flatMap(\.nodes)
+    return HostTable(nodes.flatMap { node in [node.name] + node.addresses.map(\.value) })
+  }
+
+  /// Returns whether no input states a load balancer for the cluster, other than a proxy on each node.
+  private static func lacksSharedLoadBalancer(_ cluster: Cluster) -> Bool {
+    cluster.stated.balancersStatedAt == nil
+      || cluster.balancers.allSatisfy { $0.kind == .nodeLocal }
+  }
+
+  /// Returns the arguments with which another command reads this cluster and no other.
+  private func commandInput(for cluster: Cluster, isOnlyCluster: Bool, options: Options)
+    -> CommandInput
+  {
+    var input = options.commandInput
+    if !isOnlyCluster {
+      input.paths = ownPaths(of: cluster)
+      // Without the rest of the scan, these paths might not be grouped into one cluster again.
+      input.merges = input.paths.count > 1
+    } else if input.paths.isEmpty, options.collectors.isEmpty {
+      input.paths = ["."]
     }
+    return input
+  }
+
+  /// Fills the tables that relate files, inputs, directories and clusters.
+  private mutating func buildIndexes(of models: ClusterModels, outcomes: FileOutcomes) {
+    for input in outcomes.inputs where input.isRecognized {
+      guard Self.contributesToCluster(input, disposition: outcomes.dispositions[input.file.id])
+      else { continue }
+
+      let filesWithFacts = Set(input.documents.map(\.part.anchor.file) + [input.file.id])
+      for file in filesWithFacts { inputs[file, default: []].append(Input(input)) }
+    }
+
     for input in outcomes.inputs where !input.documents.isEmpty {
       guard let disposition = outcomes.dispositions[input.file.id], disposition.rule == .inactive,
-        let path = disposition.supersededBy
+        let supersedingPath = disposition.supersededBy
       else { continue }
-      supersededInputs[path, default: []].append(Input(input))
+      supersededInputs[supersedingPath, default: []].append(Input(input))
     }
+
     for cluster in models.all {
       for input in inputs(of: cluster) {
         clustersByInput[input.file.id, default: []].append(cluster)
       }
     }
+
+    // A template that a playbook applies is read through its inventory, and is not counted.
     for (id, disposition) in outcomes.dispositions where disposition.rule != .ansibleTemplate {
-      for directory in files[id].map({ PathName.ancestorDirectories(from: $0.path) }) ?? [] {
+      guard let file = files[id] else { continue }
+      for directory in PathName.ancestorDirectories(from: file.path) {
         fileCounts[directory, default: 0] += 1
       }
     }
   }
 
+  /// Returns whether an input has documents, objects or clients of its own that a model uses.
+  private static func contributesToCluster(_ input: FileReading, disposition: Disposition?) -> Bool
+  {
+    let isUsed = [.member, .shared, .fragment].contains(disposition?.outcome)
+    guard isUsed else { return false }
+    if !input.documents.isEmpty { return true }
+
+    let hasObjectsOrClients = !input.objects.isEmpty || !input.clients.isEmpty
+    return hasObjectsOrClients && disposition?.rule != .ansibleTemplate
+  }
+
+  /// Returns the inputs that a cluster's facts come from, each only once.
   private func inputs(of cluster: Cluster) -> [Input] {
     let all = cluster.files.flatMap { inputs[$0] ?? [] }
     return all.count > 1 ? all.uniqued(by: \.file.id) : all
   }
 
-  /// Returns the paths of one cluster among several.
+  /// Returns the paths that select one cluster among several, with directories where those are shorter.
   private func ownPaths(of cluster: Cluster) -> [String] {
-    let own = inputs(of: cluster)
-    return paths(of: own, allowsRoot: false) ?? own.map(\.file.path)
+    let clusterInputs = inputs(of: cluster)
+    return paths(of: clusterInputs, allowsRoot: false) ?? clusterInputs.map(\.file.path)
   }
 
+  /// Returns a cluster's site, without the arguments for other commands.
   private mutating func site(of cluster: Cluster) -> ClusterSite {
-    let own = inputs(of: cluster)
+    let clusterInputs = inputs(of: cluster)
+    let isScanned = clusterInputs.contains { $0.origin != .named }
     return ClusterSite(
-      home: home(of: cluster, inputs: own), isScanned: own.contains { $0.origin != .named },
+      home: home(of: cluster, inputs: clusterInputs), isScanned: isScanned,
       hasHosts: !list.hosts.isEmpty)
   }
 
@@ -182,8 +223,9 @@ struct ClusterSites {
     guard clusters.count <= Self.maxNeighbors, clusters.allSatisfy(isDefinedByInventoryGroups)
     else { return nil }
 
-    return clusters.filter { $0 !== cluster }.map {
-      .init(name: $0.name, groups: $0.stated.countSource?.groups ?? [])
+    let otherClusters = clusters.filter { $0 !== cluster }
+    return otherClusters.map { other in
+      ClusterSite.Neighbor(name: other.name, groups: other.stated.countSource?.groups ?? [])
     }
   }
 
@@ -238,13 +280,17 @@ struct ClusterSites {
     }
   }
 
-  /// Returns the directory for a new config: the scanned one, or else the current one if it has the files.
+  /// Returns the directory for a new config: the first that contains all `paths`, of the scanned
+  /// directory `root`, the current directory, and the paths' closest common ancestor.
   private mutating func directory(for paths: [String], root: String?) -> String {
     for candidate in [root, "."].compactMap(\.self) {
-      let base = finder.absolute(candidate) + "/"
-      if paths.allSatisfy({ "\($0)/".hasPrefix(base) }) { return candidate }
+      let prefix = finder.absolute(candidate) + "/"
+      let containsAllPaths = paths.allSatisfy { path in "\(path)/".hasPrefix(prefix) }
+      if containsAllPaths { return candidate }
     }
-    return PathName.common(paths.map { PathName.directory(of: $0) ?? "/" })
+
+    let parents = paths.map { PathName.directory(of: $0) ?? "/" }
+    return PathName.common(parents)
   }
 
   /// Returns paths that select exactly these inputs: `prod` for `prod/a.yaml` and `prod/b.yaml`, if that
@@ -258,6 +304,7 @@ struct ClusterSites {
     for directory in inputs.flatMap({ PathName.ancestorDirectories(from: $0.file.path) }) {
       inputCounts[directory, default: 0] += 1
     }
+
     func canReplace(_ input: Input, with directory: String) -> Bool {
       let holdsNoOtherFile = inputCounts[directory] == fileCounts[directory]
       guard let root = input.origin.root, holdsNoOtherFile else { return false }
@@ -271,6 +318,7 @@ struct ClusterSites {
 
     var paths: [String] = []
     for input in inputs {
+      // The first element is the path of the file itself.
       let ancestors = PathName.ancestorDirectories(from: input.file.path).dropFirst()
       let outermost = ancestors.last { canReplace(input, with: $0) }
       if input.isTemplate, outermost == nil { return nil }

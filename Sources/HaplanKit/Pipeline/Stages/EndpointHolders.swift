@@ -37,75 +37,98 @@ struct EndpointHolders {
     hasOneMultiNodeCluster = clusters.count { $0.controlPlaneNodes.count > 1 } == 1
   }
 
-  /// Returns the holder for a cluster whose own files have no load balancer.
+  /// Returns the line that most likely defines the VIP of a cluster whose own files have no load balancer.
   mutating func holder(of cluster: Cluster) -> ClusterSite.Holder? {
-    let declared = cluster.stated.declaration?.balancers?.value ?? []
-    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
-    guard cluster.formats != [.haplan], cluster.controlPlaneNodes.count > 1,
-      cluster.endpointNode == nil,
-      shared.allSatisfy({ balancer in declared.contains { $0.span == balancer.span } })
-    else { return nil }
+    guard Self.needsHolder(cluster) else { return nil }
 
-    let address =
-      (declared.compactMap(\.vip)
-      + [cluster.stated.endpointAddress, cluster.endpoint].compactMap(\.self))
-      .map { HostName.addressKey($0.value) }.first { IPAddress.parse($0) != nil }
+    let apiAddress = Self.apiAddress(of: cluster)
     // Without an address, a VIP could belong to any of several clusters.
-    guard address != nil || hasOneMultiNodeCluster else { return nil }
+    guard apiAddress != nil || hasOneMultiNodeCluster else { return nil }
 
     let nodeAddresses = Set(cluster.nodes.flatMap(\.addresses).map(\.value))
-    let fitting = candidates.filter { candidate in
-      let own = candidate.holder.address
-      return address.map { $0 == own } ?? !nodeAddresses.contains(own)
+    let matches = candidates.filter { candidate in
+      if let apiAddress { return candidate.holder.address == apiAddress }
+      // Any address may be the VIP, unless a node has it.
+      return !nodeAddresses.contains(candidate.holder.address)
     }
-    let anchor = files[cluster.anchor.file]?.path ?? ""
-    func rank(_ candidate: Candidate) -> (Int, Int) {
-      (candidate.selectsAPIServers ? 1 : 0, PathName.common([anchor, candidate.file.path]).count)
+
+    // Prefer a Service that selects the API servers, and then the file closest to the cluster's own.
+    let clusterPath = files[cluster.anchor.file]?.path ?? ""
+    func rank(_ candidate: Candidate) -> (serviceRank: Int, sharedPathLength: Int) {
+      let sharedPath = PathName.common([clusterPath, candidate.file.path])
+      return (candidate.selectsAPIServers ? 1 : 0, sharedPath.count)
     }
-    return fitting.max { rank($0) < rank($1) }?.holder
+    return matches.max { rank($0) < rank($1) }?.holder
   }
 
+  /// Returns whether a cluster has a use for a VIP, but none of its own files configures one.
+  private static func needsHolder(_ cluster: Cluster) -> Bool {
+    let isOnlySpec = cluster.formats == [.haplan]
+    guard !isOnlySpec, cluster.controlPlaneNodes.count > 1, cluster.endpointNode == nil else {
+      return false
+    }
+
+    // A load balancer that only `.haplan.yaml` declares may still be configured in some other file.
+    let declaredBalancers = cluster.stated.declaration?.balancers?.value ?? []
+    let sharedBalancers = cluster.balancers.filter { $0.kind != .nodeLocal }
+    return sharedBalancers.allSatisfy { balancer in
+      declaredBalancers.contains { $0.span == balancer.span }
+    }
+  }
+
+  /// Returns the IP address of a cluster's API: a declared VIP, or else the endpoint. A DNS name does
+  /// not count.
+  private static func apiAddress(of cluster: Cluster) -> String? {
+    let declaredBalancers = cluster.stated.declaration?.balancers?.value ?? []
+    let declaredVIPs = declaredBalancers.compactMap(\.vip)
+    let endpoints = [cluster.stated.endpointAddress, cluster.endpoint].compactMap(\.self)
+    let hosts = (declaredVIPs + endpoints).map { HostName.addressKey($0.value) }
+    return hosts.first { IPAddress.parse($0) != nil }
+  }
+
+  /// Returns the lines in all files that may define a VIP.
   private static func candidates(in files: [SourceFile]) -> [Candidate] {
-    var variables: [Substring: Set<String>] = [:]
-    return files.flatMap { file in
-      candidates(in: file) { name in
-        if variables[name] == nil, variables.count < maxVariables {
-          variables[name] = addresses(ofVariable: name, in: files)
-        }
-        return variables[name].flatMap { $0.count == 1 ? $0.first : nil }
+    var addressesByVariable: [Substring: Set<String>] = [:]
+    func resolveVariable(_ name: Substring) -> String? {
+      if addressesByVariable[name] == nil, addressesByVariable.count < maxVariables {
+        addressesByVariable[name] = addresses(ofVariable: name, in: files)
       }
+      // If the files assign several addresses, it is unknown which one applies.
+      guard let addresses = addressesByVariable[name], addresses.count == 1 else { return nil }
+      return addresses.first
     }
+
+    return files.flatMap { candidates(in: $0, resolveVariable: resolveVariable) }
   }
 
-  /// Returns the candidates in a file. `resolve` gives the address of a variable that a Service uses.
-  private static func candidates(in file: SourceFile, resolve: (Substring) -> String?)
+  /// Returns the lines in a file that may define a VIP.
+  ///
+  /// - Parameter resolveVariable: Returns the address of a variable that a Service uses, if it is known.
+  private static func candidates(in file: SourceFile, resolveVariable: (Substring) -> String?)
     -> [Candidate]
   {
-    let markers: [StaticString] = ["vip", "VIP", "irtual", "floating_ip", "LoadBalancer"]
-    guard file.origin == nil, markers.contains(where: { ByteSearch.contains($0, in: file.bytes) }),
-      !PathName.isPage(file.path), !ConfigurationFinder.isName(file.name),
-      !PathClassifier.isSample(file.path, below: ".")
-    else { return [] }
+    guard mayDefineVIP(file) else { return [] }
 
     let lines = Self.lines(of: file)
+    // Each YAML document is a range of line indices.
+    let documents = lines.indices.split { lines[$0].hasPrefix("---") }
     var found: [Candidate] = []
-    for document in lines.indices.split(whereSeparator: { lines[$0].hasPrefix("---") }) {
+    for document in documents {
       let isService = document.contains { lines[$0].hasSubstring("type: loadbalancer") }
       let selectsAPIServers =
         isService && document.contains { lines[$0].hasSubstring(": kube-apiserver") }
+      // Any other Service holds the address of an application.
       if isService, !selectsAPIServers { continue }
 
       for index in document {
-        let line = lines[index]
-        let variable = line.drop { $0 != "$" }
-        let isUsedByService = isService && serviceWords.contains(where: line.hasSubstring)
-        let value =
-          isUsedByService && variable.hasPrefix("${")
-          ? resolve(key(of: String(variable))) : address(in: line)
-        let before = lines[max(document.startIndex, index - contextLines)..<index]
-        guard let address = value,
-          isService ? isUsedByService : definesVIP(line, after: before, in: file)
-        else { continue }
+        let contextStart = max(document.startIndex, index - contextLines)
+        let address =
+          if isService {
+            serviceAddress(in: lines[index], resolveVariable: resolveVariable)
+          } else {
+            vipAddress(in: lines[index], after: lines[contextStart..<index], in: file)
+          }
+        guard let address else { continue }
 
         let holder = ClusterSite.Holder(address: address, place: "\(file.path):\(index + 1)")
         found.append(Candidate(holder: holder, file: file, selectsAPIServers: selectsAPIServers))
@@ -114,46 +137,84 @@ struct EndpointHolders {
     return found
   }
 
+  /// Returns whether a file mentions a VIP or a load balancer, and is one that the user deploys.
+  private static func mayDefineVIP(_ file: SourceFile) -> Bool {
+    let isRenderedTemplate = file.origin != nil
+    if isRenderedTemplate { return false }
+
+    // "irtual" matches both `virtual` and `Virtual`.
+    let markers: [StaticString] = ["vip", "VIP", "irtual", "floating_ip", "LoadBalancer"]
+    guard markers.contains(where: { ByteSearch.contains($0, in: file.bytes) }) else { return false }
+
+    return !PathName.isPage(file.path) && !ConfigurationFinder.isName(file.name)
+      && !PathClassifier.isSample(file.path, below: ".")
+  }
+
+  /// Returns the address that a line of a Service requests, either literally or as a `${variable}`.
+  private static func serviceAddress(in line: String, resolveVariable: (Substring) -> String?)
+    -> String?
+  {
+    guard serviceWords.contains(where: line.hasSubstring) else { return nil }
+
+    let reference = line.drop { $0 != "$" }
+    guard reference.hasPrefix("${") else { return address(in: line) }
+    return resolveVariable(key(of: String(reference)))
+  }
+
+  /// Returns the lines of a file in lowercase, without comments, and cut off at `maxLineBytes`.
   private static func lines(of file: SourceFile) -> [String] {
-    file.withoutComments.bytes.split(
-      separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false
-    )
-    .map { String(decoding: $0.prefix(maxLineBytes), as: UTF8.self).inLowercase }
+    // Empty lines are kept, so that an index gives the line number.
+    let lines = file.withoutComments.bytes.split(
+      separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    return lines.map { String(decoding: $0.prefix(maxLineBytes), as: UTF8.self).inLowercase }
   }
 
   /// Returns the addresses that the files assign to a variable.
   private static func addresses(ofVariable name: Substring, in files: [SourceFile]) -> Set<String> {
+    // The name comes from a lowercased line, so a file may spell it in uppercase.
     let spellings = [name.uppercased(), String(name)]
-    let mentioning = files.filter { file in
+    let filesWithName = files.filter { file in
       spellings.contains { ByteSearch.firstIndex(of: $0, in: file.bytes, from: 0) != nil }
     }
-    return Set(mentioning.flatMap(lines).filter { key(of: $0) == name }.compactMap(address(in:)))
+
+    let assignments = filesWithName.flatMap(lines).filter { key(of: $0) == name }
+    return Set(assignments.compactMap(address(in:)))
   }
 
-  /// Returns the first word of a line.
+  /// Returns the first word of a line that has a letter, such as `api_vip` for `- api_vip: 10.0.0.9`.
   private static func key(of line: String) -> Substring {
-    line.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.first {
-      $0.contains(where: \.isLetter)
-    } ?? ""
+    let words = line.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+    return words.first { $0.contains(where: \.isLetter) } ?? ""
   }
 
-  /// Returns whether a line has the value of a VIP: its own key says so, or that key is generic and the lines
-  /// before it or the file's name do.
-  private static func definesVIP(
-    _ line: String, after before: ArraySlice<String>, in file: SourceFile
-  ) -> Bool {
+  /// Returns the address on a line, if the words around it suggest that it is the VIP of the API.
+  private static func vipAddress(
+    in line: String, after precedingLines: ArraySlice<String>, in file: SourceFile
+  ) -> String? {
+    guard let address = address(in: line) else { return nil }
+
+    // A generic key says nothing about the address, so the file's name and the nearby lines decide.
     let key = Self.key(of: line)
+    let isGenericKey = ["", "ip", "name", "address", "value"].contains(key)
     let context =
-      ["", "ip", "name", "address", "value"].contains(key)
-      ? ([file.name.inLowercase] + before + [line]).joined(separator: " ") : String(key)
-    return vipWords.contains(where: context.hasSubstring)
-      && !otherUses.contains(where: context.hasSubstring)
+      if isGenericKey {
+        ([file.name.inLowercase] + precedingLines + [line]).joined(separator: " ")
+      } else {
+        String(key)
+      }
+
+    guard vipWords.contains(where: context.hasSubstring) else { return nil }
+    let isForApplications = otherUses.contains(where: context.hasSubstring)
+    return isForApplications ? nil : address
   }
 
-  /// Returns the only IPv4 address on a line.
+  /// Returns the IPv4 address on a line, or `nil` unless there is exactly one. Loopback addresses and
+  /// `0.0.0.0` do not count.
   private static func address(in line: String) -> String? {
-    let addresses = line.split { !$0.isNumber && $0 != "." }.map(String.init).filter { word in
-      IPAddress.parse(word).map { !$0.isLoopback && !$0.isUnspecified } == true
+    let numericWords = line.split { !$0.isNumber && $0 != "." }.map(String.init)
+    let addresses = numericWords.filter { word in
+      guard let address = IPAddress.parse(word) else { return false }
+      return !address.isLoopback && !address.isUnspecified
     }
     return addresses.count == 1 ? addresses[0] : nil
   }

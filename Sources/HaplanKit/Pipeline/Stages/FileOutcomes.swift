@@ -21,74 +21,115 @@ struct FileOutcomes: Sendable {
   /// Whether a scan recognized files, but none of them has any facts.
   private(set) var lacksFacts = false
 
-  init(
-    _ selected: SelectedFiles, _ assembled: AssembledClusters, _ options: Options, _ list: InputList
-  ) {
+  /// Decides the role, the status and the problems of every file.
+  init(_ selected: SelectedFiles, assembled: AssembledClusters, list: InputList, options: Options) {
+    (dispositions, exclusions) = Self.combineDecisions(of: selected, and: assembled)
+
+    let hasDocuments = selected.readings.contains { !$0.documents.isEmpty }
+    let usage = Usage(assembled, hasDocuments: hasDocuments)
+    let readings = assembled.readings.map { reading in
+      usage.finalized(reading, disposition: dispositions[reading.file.id])
+    }
+
+    // With `--strict`, an unrelated file remains a problem.
+    let unrelated = options.isStrict ? [] : UnrelatedFiles.among(readings, list: list)
+    let companions = readings.companions
+    for reading in readings {
+      let id = reading.file.id
+      if companions.contains(id) {
+        // A companion of another input need not have a supported format itself.
+        if !reading.isUnsupported { add(reading, usage: usage) }
+      } else if unrelated.contains(id) {
+        ignored.append(reading.file)
+        dispositions[id] = Disposition(.ignored, .unrecognized)
+      } else {
+        add(reading, usage: usage)
+      }
+    }
+
+    lacksFacts = foundOnlyFilesWithoutFacts(assembled)
+  }
+
+  /// Returns the role of each file and the exclusions that remain, given what both stages decided.
+  /// A file that one stage excluded counts as a member if a cluster uses it after all.
+  private static func combineDecisions(of selected: SelectedFiles, and assembled: AssembledClusters)
+    -> (dispositions: [FileID: Disposition], exclusions: [Exclusion])
+  {
     let assembly = assembled.assembly
-    dispositions = assembly.dispositions
-    // Terraform that yields its machines to another file may still place them.
-    let used = Set(assembled.models.clusters.flatMap(\.files))
-    func givesPlacement(_ exclusion: Exclusion) -> Bool {
-      exclusion.disposition.rule == .terraformCount && used.contains(exclusion.file)
+    let clusters = assembled.models.clusters
+    var dispositions = assembly.dispositions
+    var exclusions: [Exclusion] = []
+
+    let clusterFiles = Set(clusters.flatMap(\.files))
+    for exclusion in selected.exclusions + assembly.exclusions {
+      // Terraform that yields its machines to another file may still place them.
+      let givesPlacement =
+        exclusion.disposition.rule == .terraformCount && clusterFiles.contains(exclusion.file)
         && assembly.dispositions[exclusion.file] == nil
+      if givesPlacement {
+        dispositions[exclusion.file] = Disposition(.member, .terraformPlacement)
+      } else {
+        exclusions.append(exclusion)
+      }
     }
-    let all = selected.exclusions + assembly.exclusions
-    for exclusion in all where givesPlacement(exclusion) {
-      dispositions[exclusion.file] = Disposition(.member, .terraformPlacement)
-    }
-    exclusions = all.filter { !givesPlacement($0) }
+
+    // An exclusion decides a file's role only if the file has no other.
     for exclusion in exclusions where dispositions[exclusion.file] == nil {
       dispositions[exclusion.file] = exclusion.disposition
     }
+
     // A playbook may apply a template that selection had set aside.
-    let applied = Set(
-      assembled.models.clusters.filter { $0.formats.contains(.ansibleInventory) }.flatMap(\.files))
+    let ansibleClusters = clusters.filter { $0.formats.contains(.ansibleInventory) }
+    let ansibleFiles = Set(ansibleClusters.flatMap(\.files))
     for exclusion in selected.exclusions
-    where applied.contains(exclusion.file) && TemplateScan.isName(exclusion.path) {
+    where ansibleFiles.contains(exclusion.file) && TemplateScan.isName(exclusion.path) {
       dispositions[exclusion.file] = Disposition(.member, .ansibleTemplate)
     }
-    let usage = Usage(assembled, hasDocuments: selected.readings.contains { !$0.documents.isEmpty })
-    let settled = assembled.readings.map {
-      usage.settling($0, disposition: dispositions[$0.file.id])
-    }
-    let unrelated = options.isStrict ? [] : UnrelatedFiles.among(settled, list)
-    let companions = settled.companions
-    for reading in settled {
-      let id = reading.file.id
-      if unrelated.contains(id), !companions.contains(id) {
-        ignored.append(reading.file)
-        dispositions[id] = Disposition(.ignored, .unrecognized)
-      } else if !(reading.isUnsupported && companions.contains(id)) {
-        // A companion of another input need not have a supported format itself.
-        add(reading, usage)
-      }
-    }
+    return (dispositions, exclusions)
+  }
+
+  /// Returns whether a scan recognized files, but they yield no model and nothing else explains why.
+  private func foundOnlyFilesWithoutFacts(_ assembled: AssembledClusters) -> Bool {
     let recognized = inputs.filter(\.isRecognized)
-    lacksFacts =
-      !recognized.isEmpty && assembled.models.all.isEmpty && assembly.objects.unplaced.isEmpty
-      && recognized.allSatisfy {
-        $0.origin != .named && $0.status == .read && $0.documents.isEmpty && $0.notes.isEmpty
-          && $0.problems.isEmpty
-      }
-      && !exclusions.contains { Self.belongsElsewhere.contains($0.disposition.rule) }
+    guard !recognized.isEmpty, assembled.models.all.isEmpty,
+      assembled.assembly.objects.unplaced.isEmpty
+    else { return false }
+
+    let hasNothingToReport = recognized.allSatisfy { input in
+      input.origin != .named && input.status == .read && input.documents.isEmpty
+        && input.notes.isEmpty && input.problems.isEmpty
+    }
+    guard hasNothingToReport else { return false }
+
+    // A file that configures something else has a notice of its own, which explains the empty result.
+    return !exclusions.contains { Self.belongsElsewhere.contains($0.disposition.rule) }
   }
 
   /// The rules for files that turn out to configure something other than a control plane.
   private static let belongsElsewhere: [AssemblyRule?] = [.unrelatedEtcd, .unrelatedVIP, .kubelet]
 
-  private mutating func add(_ reading: FileReading, _ usage: Usage) {
-    let (id, disposition) = (reading.file.id, dispositions[reading.file.id])
+  /// Keeps a file as an input and records its role, unless it configures something other than a
+  /// control plane.
+  private mutating func add(_ reading: FileReading, usage: Usage) {
+    let id = reading.file.id
+    let disposition = dispositions[id]
     guard !Self.belongsElsewhere.contains(disposition?.rule) else { return }
+
     inputs.append(reading)
     if let disposition, disposition.outcome == .fragment {
-      lintedOnly.append((reading.file.path, disposition.rule))
+      lintedOnly.append((path: reading.file.path, rule: disposition.rule))
     }
+
+    // A skipped file is ignored, unless it is a template that was read with an inventory.
     if usage.templates.contains(id) {
       dispositions[id] = Disposition(.member, .ansibleTemplate)
-    } else if let rule = reading.skipRule, disposition == nil {
-      dispositions[id] = Disposition(.ignored, rule)
+    } else if let skipRule = reading.skipRule, disposition == nil {
+      dispositions[id] = Disposition(.ignored, skipRule)
     }
-    if usage.assembly.clientFiles[id] == false, reading.origin == .named, !reading.isRecognized {
+
+    // The user passed such a file for its clients, and needs to know that they were not checked.
+    let hasOnlyUnplacedClients = usage.assembly.clientFiles[id] == false
+    if hasOnlyUnplacedClients, reading.origin == .named, !reading.isRecognized {
       unplacedClients.append(reading.file)
     }
   }
@@ -96,37 +137,51 @@ struct FileOutcomes: Sendable {
   /// Records the templates that are checked outside any cluster, and returns them with their earlier status.
   mutating func record(checked templates: Set<FileID>) -> [FileReading] {
     guard !templates.isEmpty else { return [] }
-    let earlier = inputs.filter { templates.contains($0.file.id) }
+
+    let earlierReadings = inputs.filter { templates.contains($0.file.id) }
     for index in inputs.indices where templates.contains(inputs[index].file.id) {
       inputs[index].status = .read
       if inputs[index].documents.isEmpty {
         dispositions[inputs[index].file.id] = Disposition(.fragment, .loadBalancerOnly)
       }
     }
-    return earlier
+    return earlierReadings
   }
 
   /// The files that only illustrate a cluster.
   var examples: Set<FileID> { Set(inputs.lazy.filter { $0.limit <= .sample }.map(\.file.id)) }
 
-  /// Returns the problems of the inputs.
+  /// Returns the problems of the recognized inputs, each with the path of the file that it is in.
   func problems(in files: [SourceFile]) -> [ProblemReport.Problem] {
-    // A companion file's problem is found twice if the file is also an input of its own.
-    var located: Set<InputProblem> = []
-    return inputs.filter(\.isRecognized).flatMap { reading in
-      // Other problems inside a span that parses differently than intended are only its symptoms.
-      let misread = reading.problems.compactMap(\.misread)
-      let causes = reading.problems.filter { problem in
-        guard problem.misread == nil, let place = problem.span else { return true }
-        return !misread.contains {
-          $0.file == place.file && ($0.start..<$0.end).contains(place.start)
+    var result: [ProblemReport.Problem] = []
+    var seenProblems: Set<InputProblem> = []
+    for reading in inputs where reading.isRecognized {
+      for problem in Self.withoutSymptoms(reading.problems) {
+        guard let span = problem.span else {
+          result.append(ProblemReport.Problem(path: reading.file.path, problem: problem))
+          continue
         }
+
+        // The problem may be in a companion file, and is found twice if that is also an input of its own.
+        guard seenProblems.insert(problem).inserted else { continue }
+        let file = files[span.file] ?? reading.file
+        result.append(ProblemReport.Problem(path: file.path, problem: problem))
       }
-      return causes.filter { $0.span == nil || located.insert($0).inserted }.map { problem in
-        // The problem may be in a companion file.
-        let file = problem.span.flatMap { files[$0.file] } ?? reading.file
-        return ProblemReport.Problem(path: file.path, problem: problem)
+    }
+    return result
+  }
+
+  /// Removes the problems that start inside text which another problem reports as misread, because
+  /// they are only its symptoms.
+  private static func withoutSymptoms(_ problems: [InputProblem]) -> [InputProblem] {
+    let misreadSpans = problems.compactMap(\.misread)
+    return problems.filter { problem in
+      guard problem.misread == nil, let span = problem.span else { return true }
+
+      let isSymptom = misreadSpans.contains { misread in
+        misread.file == span.file && misread.range.contains(Int(span.start))
       }
+      return !isSymptom
     }
   }
 }
@@ -137,47 +192,65 @@ private struct Usage {
   /// The skipped templates whose addresses were read with an inventory as part of its cluster.
   let templates: Set<FileID>
   /// The files of the webhooks that were checked without a cluster.
-  private let webhooks: Set<FileID>
-  private let problems: [FileID?: [InputProblem]]
+  private let unplacedWebhookFiles: Set<FileID>
+  /// The problems that only show when files are combined.
+  private let problemsByFile: [FileID?: [InputProblem]]
   /// Whether any file describes a control plane.
   private let hasDocuments: Bool
 
   init(_ assembled: AssembledClusters, hasDocuments: Bool) {
-    (assembly, self.hasDocuments) = (assembled.assembly, hasDocuments)
-    let skipped = assembled.readings.filter { $0.skipRule == .template && $0.documents.isEmpty }
-    let inventories = assembled.models.clusters.lazy.filter {
-      $0.formats.contains(.ansibleInventory)
-    }
-    templates =
-      skipped.isEmpty ? [] : Set(skipped.map(\.file.id)).intersection(inventories.flatMap(\.files))
-    webhooks = Set(assembly.objects.unplaced.flatMap(\.stated.webhooks).map(\.span.file))
-    problems = Dictionary(grouping: assembled.problems, by: \.span?.file)
+    assembly = assembled.assembly
+    self.hasDocuments = hasDocuments
+    templates = Self.templatesReadWithInventory(in: assembled)
+    let unplacedWebhooks = assembly.objects.unplaced.flatMap(\.stated.webhooks)
+    unplacedWebhookFiles = Set(unplacedWebhooks.map(\.span.file))
+    problemsByFile = Dictionary(grouping: assembled.problems, by: \.span?.file)
   }
 
-  /// Returns a file with its final status and problems.
-  func settling(_ reading: FileReading, disposition: Disposition?) -> FileReading {
+  /// Returns the skipped templates that are among the files of a cluster with an Ansible inventory.
+  private static func templatesReadWithInventory(in assembled: AssembledClusters) -> Set<FileID> {
+    let skipped = assembled.readings.filter { $0.skipRule == .template && $0.documents.isEmpty }
+    if skipped.isEmpty { return [] }
+
+    let ansibleClusters = assembled.models.clusters.lazy.filter {
+      $0.formats.contains(.ansibleInventory)
+    }
+    return Set(skipped.map(\.file.id)).intersection(ansibleClusters.flatMap(\.files))
+  }
+
+  /// Returns a file with its final status and problems. A file in no supported format still counts as
+  /// read if assembly used its objects or clients.
+  func finalized(_ reading: FileReading, disposition: Disposition?) -> FileReading {
     var result = reading
     let id = reading.file.id
     result.documents = assembly.objects.adding(to: reading.documents) ?? reading.documents
+
     // A file of clients needs no format of its own if other files describe a cluster.
     let hasOnlyClients =
       hasDocuments && reading.status == .unsupported(isWellFormed: true) && !reading.clients.isEmpty
-    if let limit = assembly.objects.problems[id] {
-      (result.status, result.problems) = (.read, [limit])
-    } else if assembly.objects.files.contains(id) {
-      let own = reading.isUnsupported ? [] : reading.problems
-      (result.status, result.problems) = (.read, (own + reading.objectProblems).uniqued)
+    let objectsJoinedCluster = assembly.objects.files.contains(id)
+
+    if let exceededLimit = assembly.objects.problems[id] {
+      result.status = .read
+      result.problems = [exceededLimit]
+    } else if objectsJoinedCluster {
+      // The file is of use after all, so the problem of its unsupported format is dropped.
+      let formatProblems = reading.isUnsupported ? [] : reading.problems
+      result.status = .read
+      result.problems = (formatProblems + reading.objectProblems).uniqued
     } else if hasOnlyClients || reading.status == .unrelated {
-      let isUsed = webhooks.contains(id) || assembly.clientFiles[id] == true
+      let isUsed = unplacedWebhookFiles.contains(id) || assembly.clientFiles[id] == true
       result.status = isUsed ? .read : .unrelated
       if hasOnlyClients { result.problems = [] }
     } else if templates.contains(id) {
       result.status = .read
     }
-    result.problems += problems[id] ?? []
+    result.problems += problemsByFile[id] ?? []
+
     if disposition?.rule == .script {
       // A stray script must not fail the run for the cluster next to it.
-      (result.notes, result.problems) = (result.notes + result.problems.map(\.message), [])
+      result.notes += result.problems.map(\.message)
+      result.problems = []
     }
     return result
   }

@@ -8,89 +8,128 @@ internal import Syntax
 extension FileOutcomes {
   /// Returns the notices about the files that assembly left out or placed on a guess, and about skipped ones.
   func notices(of assembly: Assembly) -> [Notice] {
-    func list(_ readings: [FileReading]) -> String { Notices.list(readings.map(\.file.path)) }
     var notices = assembly.objects.notices
-    var unrelated: [String] = []
-    for file in ignored {
-      if PathClassifier.isPlainText(file.path) || file.name.hasSuffix(".log"),
-        let error = file.knownError()?.value
-      {
-        notices.append(
-          Notice("the error in \(file.name) means that \(error.meaning); \(error.next())"))
-      } else {
-        unrelated.append(file.name)
-      }
-    }
-    if !unrelated.isEmpty {
-      let names = Notices.list(unrelated)
-      notices.append(Notice("ignored \(names): \(AssemblyRule.unrecognized.reason)"))
-    }
-    notices += Notices.lines(for: exclusions) { assembly.dispositions[$0] != nil }
-    notices += assembly.notices + [Notices.line(forLintedOnly: lintedOnly)].compactMap(\.self)
+    notices += ignoredFileNotices
+    notices += Notices.lines(for: exclusions) { file in assembly.dispositions[file] != nil }
+    notices += assembly.notices
+    if let notice = Notices.line(forLintedOnly: lintedOnly) { notices.append(notice) }
+
     if !unplacedClients.isEmpty {
       let paths = Notices.list(unplacedClients.map(\.path))
       notices.append(Notice("ignored \(paths): the client's address is in no single cluster"))
     }
-    notices += inputs.filter(\.isInUse).flatMap(\.notices).uniqued.map { Notice($0) }
+
+    let formatMessages = inputs.filter(\.isInUse).flatMap(\.notices)
+    notices += formatMessages.uniqued.map { Notice($0) }
+
     if lacksFacts {
       // Without this notice, the run would pass with no verdict and no explanation.
+      let paths = Notices.list(inputs.filter(\.isRecognized).map(\.file.path))
       notices.append(
         Notice(
-          "found no cluster in \(list(inputs.filter(\.isRecognized))), so fault tolerance was not "
+          "found no cluster in \(paths), so fault tolerance was not "
             + "checked; declare the cluster under `clusters` in .haplan.yaml"))
     }
-    for rule in [AssemblyRule.template, .encrypted] {
-      let skipped = inputs.filter { $0.skipRule == rule }
-      guard !skipped.isEmpty else { continue }
-      notices.append(Notice("skipped \(list(skipped)): \(rule.reason)", rules: [rule]))
+    return notices + skippedFileNotices
+  }
+
+  /// The notices about the named files that were ignored: one for each that holds a known error message,
+  /// and one for all others.
+  private var ignoredFileNotices: [Notice] {
+    var notices: [Notice] = []
+    var unrelatedNames: [String] = []
+    for file in ignored {
+      let mayBeSavedOutput = PathClassifier.isPlainText(file.path) || file.name.hasSuffix(".log")
+      if mayBeSavedOutput, let error = file.knownError()?.value {
+        notices.append(
+          Notice("the error in \(file.name) means that \(error.meaning); \(error.next())"))
+      } else {
+        unrelatedNames.append(file.name)
+      }
+    }
+
+    if !unrelatedNames.isEmpty {
+      let names = Notices.list(unrelatedNames)
+      notices.append(Notice("ignored \(names): \(AssemblyRule.unrecognized.reason)"))
     }
     return notices
   }
 
-  /// Returns the notice for the files that `clusters` lists and that have no facts.
+  /// One notice for the skipped templates and one for the encrypted files, if there are any.
+  private var skippedFileNotices: [Notice] {
+    var notices: [Notice] = []
+    for rule in [AssemblyRule.template, .encrypted] {
+      let paths = inputs.filter { $0.skipRule == rule }.map(\.file.path)
+      guard !paths.isEmpty else { continue }
+      notices.append(Notice("skipped \(Notices.list(paths)): \(rule.reason)", rules: [rule]))
+    }
+    return notices
+  }
+
+  /// Returns the notice for the files that `.haplan.yaml` lists under `clusters`, but that have no facts.
   func notices(forListed declarations: Declarations) -> [Notice] {
+    // A companion, such as a file of variables, contributes its facts through another file.
     let companions = Set(inputs.flatMap(\.readWith))
-    let unread = inputs.filter {
-      declarations.uses[$0.file.id]?.isListed == true && !$0.isRecognized
-        && !companions.contains($0.file.id)
+    let unread = inputs.filter { input in
+      let isListed = declarations.uses[input.file.id]?.isListed == true
+      return isListed && !input.isRecognized && !companions.contains(input.file.id)
     }
     guard !unread.isEmpty else { return [] }
+
     let paths = Notices.list(unread.map(\.file.path))
     return [Notice("found no control-plane config in \(paths), listed under `clusters`")]
   }
 
   /// Returns the notices about files that may describe more than was read from them.
   func hints(besides models: ClusterModels) -> [Notice] {
+    var hints: [String] = []
     let hasModels = !models.clusters.isEmpty || !models.incompleteClusters.isEmpty
-    let open = hasModels ? nil : inputs.first { !$0.notes.isEmpty }
-    let lines =
-      [
-        open.map { "\($0.file.path): \($0.notes[0])" }, hasModels ? agentHint : nil,
-        models.clusters.isEmpty ? inventoryHint : certificateHint,
-      ] + inputs.map(Self.damageHint)
-    return lines.compactMap { $0.map { Notice($0) } }
+    if hasModels {
+      if let agentHint { hints.append(agentHint) }
+    } else if let input = inputs.first(where: { !$0.notes.isEmpty }) {
+      // A note about skipped content may explain why nothing was found.
+      hints.append("\(input.file.path): \(input.notes[0])")
+    }
+
+    if models.clusters.isEmpty {
+      if let inventoryHint { hints.append(inventoryHint) }
+    } else if let certificateHint {
+      hints.append(certificateHint)
+    }
+
+    hints += inputs.compactMap(Self.damageHint)
+    return hints.map { Notice($0) }
   }
 
   /// The scanned files that were not checked, although they may describe a cluster.
   var possibleClusters: [FileReading] {
-    let all = inputs.filter { $0.nearMiss != nil && $0.isInUse }
-    let companions = all.isEmpty ? [] : inputs.companions
-    return all.filter { !companions.contains($0.file.id) }
+    let nearMisses = inputs.filter { $0.nearMiss != nil && $0.isInUse }
+    if nearMisses.isEmpty { return [] }
+
+    // A companion was checked as part of the file that refers to it.
+    let companions = inputs.companions
+    return nearMisses.filter { !companions.contains($0.file.id) }
   }
 
   /// Names the unused certificates whose file name appears in a flag.
   private var certificateHint: String? {
-    let unused = inputs.filter {
-      !$0.isRecognized && $0.isInUse && $0.file.bytes.starts(with: "-----BEGIN CERTIFICATE".utf8)
+    let certificates = inputs.filter { input in
+      !input.isRecognized && input.isInUse
+        && input.file.bytes.starts(with: "-----BEGIN CERTIFICATE".utf8)
+    }
+    guard !certificates.isEmpty else { return nil }
+
+    // A flag has the path on the machine, so only the file names can be compared.
+    let flags = inputs.flatMap(\.documents).flatMap(\.part.flagSets).flatMap(\.flags)
+    let fileNamesInFlags = Set(flags.compactMap(\.text).map { PathName.base($0) })
+    let companions = inputs.companions
+    let unused = certificates.filter { certificate in
+      fileNamesInFlags.contains(certificate.file.name) && !companions.contains(certificate.file.id)
     }
     guard !unused.isEmpty else { return nil }
-    let flags = inputs.flatMap(\.documents).flatMap(\.part.flagSets).flatMap(\.flags)
-    let names = Set(flags.compactMap(\.text).map { PathName.base($0) })
-    let companions = inputs.companions
-    let paths = unused.filter { names.contains($0.file.name) && !companions.contains($0.file.id) }
-      .map(\.file.path)
-    guard !paths.isEmpty else { return nil }
-    return "ignored \(Notices.list(paths)): no file says which machine has this certificate; "
+
+    let paths = Notices.list(unused.map(\.file.path))
+    return "ignored \(paths): no file says which machine has this certificate; "
       + "to check the installed ones, pass --ssh"
   }
 
@@ -105,30 +144,42 @@ extension FileOutcomes {
 
   /// Names the Ansible inventories that have no known control-plane group, with the line that declares one.
   private var inventoryHint: String? {
-    let all = UngroupedInventory.all(in: inputs)
-    guard let first = all.first else { return nil }
-    guard all.count == 1 else {
+    let inventories = UngroupedInventory.all(in: inputs)
+    guard let first = inventories.first else { return nil }
+
+    let paths = Notices.list(inventories.map(\.file.path))
+    if inventories.count > 1 {
       return "found no known control-plane group in the Ansible inventories "
-        + "\(Notices.list(all.map(\.file.path))); to declare one, run `haplan init --clusters`"
+        + "\(paths); to declare one, run `haplan init --clusters`"
     }
     return "found no known control-plane group in the Ansible inventory "
-      + "\(Notices.list(all.map(\.file.path))), which has \(first.groupList); to declare one, add "
+      + "\(paths), which has \(first.groupList); to declare one, add "
       + "`\(first.declaration)` to .haplan.yaml"
   }
 
   /// Names a scanned file whose webhooks or encryption providers are lost to a damaged syntax.
   private static func damageHint(for reading: FileReading) -> String? {
+    // This runs for every file, so one search for the common part of both kinds comes first.
     guard !reading.isRecognized, reading.limit > .sample,
       reading.file.bytes.contains("Configuration")
     else { return nil }
+
     let input = FormatInput(reading.file)
-    guard input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration"),
-      reading.backup == nil, !input.contains("{{"),
-      [".yaml", ".yml", ".json"].contains(where: reading.file.name.hasSuffix),
-      let reason = FileReading.problemOfUnsupported(input)?.message
-        ?? (input.contains("\u{A0}") && reading.objects.webhooks.isEmpty
-          ? "it contains a no-break space (U+00A0)" : nil)
-    else { return nil }
-    return "skipped \(reading.file.path): \(reason)"
+    guard input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration") else {
+      return nil
+    }
+
+    // Only a YAML or JSON file that is neither a backup nor a template is expected to parse.
+    let isYAMLOrJSON = [".yaml", ".yml", ".json"].contains(where: reading.file.name.hasSuffix)
+    guard isYAMLOrJSON, reading.backup == nil, !input.contains("{{") else { return nil }
+
+    if let problem = FileReading.problemOfUnsupported(input) {
+      return "skipped \(reading.file.path): \(problem.message)"
+    }
+    // YAML does not treat a no-break space as indentation, so the file can parse and lose its webhooks.
+    if input.contains("\u{A0}"), reading.objects.webhooks.isEmpty {
+      return "skipped \(reading.file.path): it contains a no-break space (U+00A0)"
+    }
+    return nil
   }
 }

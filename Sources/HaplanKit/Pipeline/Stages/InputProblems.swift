@@ -14,35 +14,47 @@ struct InputProblems: Sendable {
   /// as it is.
   private(set) var isUnrendered = false
 
+  /// Collects the problems of the files that could not be loaded, and of those that were read.
+  ///
+  /// - Parameter isStrict: Whether a scanned file that could not be loaded is a problem too.
   init(
-    _ list: InputList, _ outcomes: FileOutcomes, _ declarations: Declarations,
-    models: ClusterModels,
+    _ list: InputList, outcomes: FileOutcomes, declarations: Declarations, models: ClusterModels,
     files: [SourceFile], isStrict: Bool
   ) {
     let unreadable = list.unreadable + (isStrict ? list.unreadableInScan : [])
-    all =
-      unreadable.map {
-        ProblemReport.Problem(path: $0.path, problem: InputProblem($0.message, nil))
-      }
-      + outcomes.problems(in: files)
+    let loadProblems = unreadable.map { file in
+      ProblemReport.Problem(path: file.path, problem: InputProblem(file.message, nil))
+    }
+    all = loadProblems + outcomes.problems(in: files)
     fileCount = unreadable.count + outcomes.inputs.count(where: \.isRecognized)
-    skipped = outcomes.inputs.compactMap { input in input.skipReason.map { (input.file.path, $0) } }
+    skipped = outcomes.inputs.compactMap { input in
+      guard let reason = input.skipReason else { return nil }
+      return (path: input.file.path, reason: reason)
+    }
+
+    // Any other problem may be the reason why a declared cluster is missing, and then takes precedence.
     if all.isEmpty,
       let problem = declarations.problem(ofClusterMissingFrom: models.all, files: files)
     {
-      (all, fileCount) = ([problem], fileCount + 1)
+      all = [problem]
+      fileCount += 1
     }
-    // A declared count is enough for a verdict.
+
+    // A node count in `.haplan.yaml` is enough for a verdict, so that file can be the only input.
     if fileCount == 0, models.all.contains(where: { $0.stated.declaration != nil }) {
       fileCount = 1
     }
     isUnrendered = fileCount > 0 && skipped.count == fileCount
   }
 
-  /// Counts the templates that were checked after all. `inputs` have their earlier status.
-  mutating func count(checked inputs: [FileReading]) {
-    let paths = Set(inputs.map(\.file.path))
-    fileCount += inputs.count { !$0.isRecognized }
+  /// Counts the templates that were checked after all, and no longer lists them as skipped.
+  ///
+  /// - Parameter templates: Their readings, with the status from before they were checked.
+  mutating func count(checked templates: [FileReading]) {
+    // The recognized ones are in the count already.
+    fileCount += templates.count { !$0.isRecognized }
+
+    let paths = Set(templates.map(\.file.path))
     skipped.removeAll { paths.contains($0.path) }
   }
 }

@@ -17,73 +17,121 @@ struct ReadFiles {
   private(set) var declared: [DeclaredCluster]
   private(set) var notices: [Notice]
 
-  /// Reads the inputs. `texts` replaces the contents of referenced files, by path. With `isClosed`,
-  /// nothing is read from disk.
-  init(_ list: InputList, _ options: Options, texts: [String: [UInt8]], isClosed: Bool) {
+  /// Reads the inputs.
+  ///
+  /// - Parameters:
+  ///   - texts: The contents that replace those of referenced files, by path.
+  ///   - isClosed: Whether `texts` holds all files, so that nothing is read from disk.
+  init(_ list: InputList, options: Options, texts: [String: [UInt8]], isClosed: Bool) {
     cache = FileCache(
       list.files, in: list.tree, texts: texts, isClosed: isClosed, sources: list.sources,
       usesShortcuts: options.usesShortcuts)
+
+    // With `--merge`, all inputs form one cluster, so no entry under `clusters` applies to them.
+    let declarableInputs = options.merges ? InputList() : list
     declarations = Declarations(
-      options.merges ? InputList() : list, cache: cache, isClosed: isClosed || !list.tree.isOnDisk)
+      declarableInputs, cache: cache, isClosed: isClosed || !list.tree.isOnDisk)
     declared = declarations.clusters
-    let nearest = list.inputs.compactMap { input in input.configuration.map { (input.file.id, $0) }
+
+    var configurationsByFile = declarations.configurations
+    for input in list.inputs where configurationsByFile[input.file.id] == nil {
+      configurationsByFile[input.file.id] = input.configuration
     }
-    configurations = declarations.configurations.merging(nearest) { own, _ in own }
+    configurations = configurationsByFile
+
+    // With `--strict`, an unreadable file is a problem instead of a notice.
     let unreadable = options.isStrict ? [] : list.unreadableInScan
-    notices =
-      (unreadable.map { "\($0.path) \($0.message); skipped" } + list.notices + declarations.notices)
-      .map { Notice($0) }
+    let skipMessages = unreadable.map { "\($0.path) \($0.message); skipped" }
+    notices = (skipMessages + list.notices + declarations.notices).map { Notice($0) }
+
     readings = FileReading.read(
       list.inputs, uses: declarations.uses, options: options, cache: cache)
+    recordContexts(from: list)
+    markQueriedDocumentsAsFresh(in: list)
+    joinHosts(of: list)
+  }
+
+  /// Gives the documents of each running cluster the kubeconfig context that they were read from.
+  private mutating func recordContexts(from list: InputList) {
     for index in readings.indices where readings[index].origin == .named {
       guard let context = list.sources[readings[index].file.path].context else { continue }
-      for place in readings[index].documents.indices {
-        readings[index].documents[place].context = context
-      }
+      readings[index].updateDocuments { $0.context = context }
     }
+  }
+
+  /// Marks the documents that were collected in this run, and so show the present state.
+  private mutating func markQueriedDocumentsAsFresh(in list: InputList) {
     let freshness = list.freshness
     for index in readings.indices where freshness[readings[index].file.id] == .queried {
-      for place in readings[index].documents.indices {
-        readings[index].documents[place].isFresh = true
-      }
+      readings[index].updateDocuments { $0.isFresh = true }
     }
-    joinHosts(of: list)
   }
 
   /// Declares the one cluster that the collected hosts form with the inputs that were passed by name,
   /// and gives each host's documents the name of its node.
   private mutating func joinHosts(of list: InputList) {
-    guard let first = list.hosts.first else { return }
-    let named = readings.filter { $0.origin == .named && declarations.uses[$0.file.id] == nil }
-    let parts = named.flatMap(\.documents).map(\.part)
-    var known = NamedHosts()
-    for part in parts {
-      for node in part.nodes { known.add(node.hosts, of: node.name) }
-      for worker in part.workers.entries { known.add([worker.host], of: worker.name) }
+    guard let firstHost = list.hosts.first else { return }
+
+    // A file that `.haplan.yaml` assigns to a cluster stays in that cluster.
+    let namedReadings = readings.filter { reading in
+      reading.origin == .named && declarations.uses[reading.file.id] == nil
     }
+    let parts = namedReadings.flatMap(\.documents).map(\.part)
+    let nodeNames = Self.nodeNames(in: parts)
+
     for host in list.hosts {
       // The name on the command line may be an alias from ssh's config.
-      let node = ([host.name, host.hostName] + host.state.addresses.sorted()).firstResult {
-        known[$0]
-      }
-      let own = readings.indices.filter { list.sources[readings[$0].file.path] == .host(host.name) }
-      for index in own {
-        for place in readings[index].documents.indices {
-          readings[index].documents[place].host = node ?? host.name
-          readings[index].documents[place].hostState = host.state
-        }
-      }
-      if own.allSatisfy({ readings[$0].documents.isEmpty && readings[$0].problems.isEmpty }) {
-        notices.append(Notice("found no control-plane or load balancer config on \(host.name)"))
-        for index in readings.indices where !readings[index].documents.isEmpty {
-          readings[index].documents[0].blankHosts[node ?? host.name] = host.state
-        }
+      let identifiers = [host.name, host.hostName] + host.state.addresses.sorted()
+      let nodeName = identifiers.firstResult { nodeNames[$0] } ?? host.name
+      assignFiles(ofHost: host.name, toNode: nodeName, state: host.state, sources: list.sources)
+    }
+
+    let paths = namedReadings.map(\.file.path)
+    let context = paths.firstResult { list.sources[$0].context }
+    let clusterName = context ?? parts.firstResult(\.name?.value) ?? "ssh:\(firstHost.name)"
+    declared.append(
+      DeclaredCluster(name: clusterName, paths: paths, scannedFiles: list.hosts.map(\.root)))
+  }
+
+  /// Returns a table that finds the name of a node in these fragments by its host name or address.
+  private static func nodeNames(in parts: [ClusterFragment]) -> NamedHosts {
+    var names = NamedHosts()
+    for part in parts {
+      for node in part.nodes { names.add(node.hosts, of: node.name) }
+      for worker in part.workers.entries { names.add([worker.host], of: worker.name) }
+    }
+    return names
+  }
+
+  /// Records the node's name and state in the documents that were collected from an SSH host, or adds
+  /// a notice if the host has no config.
+  private mutating func assignFiles(
+    ofHost hostName: String, toNode nodeName: String, state: HostState, sources: InputList.Sources
+  ) {
+    let hostIndices = readings.indices.filter { sources[readings[$0].file.path] == .host(hostName) }
+    for index in hostIndices {
+      readings[index].updateDocuments { document in
+        document.host = nodeName
+        document.hostState = state
       }
     }
-    let paths = named.map(\.file.path)
-    let name =
-      paths.firstResult { list.sources[$0].context }
-      ?? parts.firstResult(\.name?.value) ?? "ssh:\(first.name)"
-    declared.append(DeclaredCluster(name: name, paths: paths, scannedFiles: list.hosts.map(\.root)))
+
+    let hasNoConfig = hostIndices.allSatisfy { index in
+      readings[index].documents.isEmpty && readings[index].problems.isEmpty
+    }
+    guard hasNoConfig else { return }
+    notices.append(Notice("found no control-plane or load balancer config on \(hostName)"))
+
+    // Another file may list this host as a load balancer, and needs its state to check that.
+    for index in readings.indices where !readings[index].documents.isEmpty {
+      readings[index].documents[0].blankHosts[nodeName] = state
+    }
+  }
+}
+
+extension FileReading {
+  /// Changes each of the file's documents in place.
+  fileprivate mutating func updateDocuments(_ update: (inout Document) -> Void) {
+    for index in documents.indices { update(&documents[index]) }
   }
 }

@@ -15,29 +15,46 @@ struct SelectedFiles {
   /// The directories of test data that contain control-plane config and were not read.
   let testData: [String]
 
+  /// Selects the documents to assemble, and reads the files that the selected specs list.
+  ///
+  /// - Parameter testData: The directories of test data that the scan skipped.
   init(_ read: ReadFiles, testData: [String]) {
-    let selection = SourceSelection(Self.inputFiles(read.readings), declared: read.declared)
-    let recognized = Set(read.readings.filter(\.isRecognized).map(\.file.id))
     declared = read.declared
     self.testData = testData.sorted(by: ByteSearch.isOrdered)
-    exclusions = selection.exclusions.filter { recognized.contains($0.file) }
+
+    let selection = SourceSelection(Self.inputFiles(read.readings), declared: read.declared)
+    // The exclusion of a file that is not control-plane config is not worth reporting.
+    let recognizedFiles = Set(read.readings.filter(\.isRecognized).map(\.file.id))
+    exclusions = selection.exclusions.filter { recognizedFiles.contains($0.file) }
     readings = read.readings.compactMap { reading in
-      guard let documents = selection.documents[reading.file.id] else { return nil }
+      guard let selectedDocuments = selection.documents[reading.file.id] else { return nil }
       var reading = reading
-      reading.documents = documents
+      reading.documents = selectedDocuments
       return reading
     }
     notices = [testDataNotice, examplesNotice].compactMap(\.self)
+
+    // This follows the selection, so that an excluded spec adds no sources.
     FileReading.readSources(&readings, cache: read.cache)
     files = read.cache.files
+
     removeCompanionDescriptions()
     removeRenderedTemplates()
-    // A spec's `sources` can bring back a file that the scan ignored, under a new ID.
-    let current = Dictionary(readings.map { ($0.file.path, $0.file.id) }) { first, _ in first }
-    exclusions.removeAll { (current[$0.path] ?? $0.file) != $0.file }
+    removeExclusionsOfRestoredFiles()
   }
 
-  /// A file that another one refers to, such as a file of variables, describes no cluster of its own.
+  /// Removes the exclusions of the files that a spec's `sources` has brought back under a new ID.
+  private mutating func removeExclusionsOfRestoredFiles() {
+    let idsByPath = Dictionary(
+      readings.map { ($0.file.path, $0.file.id) }, uniquingKeysWith: { first, _ in first })
+    exclusions.removeAll { exclusion in
+      guard let currentID = idsByPath[exclusion.path] else { return false }
+      return currentID != exclusion.file
+    }
+  }
+
+  /// Removes the descriptions that another file refers to, such as a file of variables. They describe
+  /// no cluster of their own.
   private mutating func removeCompanionDescriptions() {
     let companions = readings.companions
     readings.removeAll { reading in
@@ -46,14 +63,16 @@ struct SelectedFiles {
     }
   }
 
-  /// A template that was passed by name needs no rendering if an inventory's playbook applies it.
+  /// Removes the named templates that an inventory's playbook applies. They are rendered with that
+  /// inventory, so the user need not render them first.
   private mutating func removeRenderedTemplates() {
     let inventories = readings.lazy.flatMap(\.documents).filter {
       $0.part.format == .ansibleInventory
     }
-    let applied = Set(inventories.flatMap(\.part.includedFiles))
-    readings.removeAll {
-      applied.contains($0.file.id) && $0.origin == .named && TemplateScan.isName($0.file.name)
+    let appliedFiles = Set(inventories.flatMap(\.part.includedFiles))
+    readings.removeAll { reading in
+      appliedFiles.contains(reading.file.id) && reading.origin == .named
+        && TemplateScan.isName(reading.file.name)
     }
   }
 
@@ -63,22 +82,27 @@ struct SelectedFiles {
       "ignored \(Notices.list(testData)): \(AssemblyRule.testData.reason)", rules: [.testData])
   }
 
+  /// A notice that the results are about examples from the docs, if no other file has facts.
   private var examplesNotice: Notice? {
-    let example = readings.first { reading in
-      guard !reading.documents.isEmpty, reading.limit <= .sample else { return false }
-      let isPage =
-        reading.file.name.hasSuffix(".md") && reading.file.name.inLowercase != "readme.md"
-      return reading.origin.root.map {
-        isPage || PathClassifier.isInGuide(reading.file.path, below: $0)
-      } == true
-    }
-    guard let example, readings.allSatisfy({ $0.limit <= .sample || $0.documents.isEmpty }) else {
-      return nil
-    }
+    guard let example = readings.first(where: Self.isExampleInDocs) else { return nil }
+
+    let hasRealConfig = readings.contains { $0.limit > .sample && !$0.documents.isEmpty }
+    if hasRealConfig { return nil }
     return Notice(
       "checked examples such as \(example.file.path), because no other config was found")
   }
 
+  /// Returns whether a scanned file has facts, but is part of a guide or is a page other than a README.
+  private static func isExampleInDocs(_ reading: FileReading) -> Bool {
+    guard !reading.documents.isEmpty, reading.limit <= .sample, let root = reading.origin.root
+    else { return false }
+
+    let name = reading.file.name
+    let isPage = name.hasSuffix(".md") && name.inLowercase != "readme.md"
+    return isPage || PathClassifier.isInGuide(reading.file.path, below: root)
+  }
+
+  /// Returns the facts about each file from which `SourceSelection` decides.
   private static func inputFiles(_ readings: [FileReading]) -> [InputFile] {
     let overrides = overridingUnits(readings)
     return readings.map { reading in
@@ -94,13 +118,17 @@ struct SelectedFiles {
     }
   }
 
-  /// Returns, by path, the unit that systemd loads instead: `/etc` takes precedence over `/usr/lib`.
+  /// Returns the path of the unit file that systemd loads, by the path of each one that it overrides.
+  /// For example, a unit in `/etc` overrides one of the same name in `/usr/lib`.
   private static func overridingUnits(_ readings: [FileReading]) -> [String: String] {
-    let paths = readings.filter { $0.file.name.hasSuffix(".service") }.map(\.file.path)
+    let unitPaths = readings.filter { $0.file.name.hasSuffix(".service") }.map(\.file.path)
+    let pathsByUnit = Dictionary(grouping: unitPaths, by: UnitPath.init)
+
     var overrides: [String: String] = [:]
-    for unit in Dictionary(grouping: paths, by: UnitPath.init).values where unit.count > 1 {
-      let loaded = unit.min { UnitPath.rank($0) < UnitPath.rank($1) }
-      for path in unit where path != loaded { overrides[path] = loaded }
+    for paths in pathsByUnit.values where paths.count > 1 {
+      // systemd loads the first file in its search order.
+      let loadedPath = paths.min { UnitPath.rank($0) < UnitPath.rank($1) }
+      for path in paths where path != loadedPath { overrides[path] = loadedPath }
     }
     return overrides
   }
