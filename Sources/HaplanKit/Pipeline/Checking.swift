@@ -28,24 +28,29 @@ package enum Checking {
     let hiddenPolicies = HiddenPolicies(reading, options, settings)
     let templates = checker.checkTemplates()
 
+    // Collect the findings, and then remove the suppressed ones and the fixes that would do harm.
     var findings = reliableFindings(of: clusters, in: reading) + hiddenPolicies.findings
     if let emptyRun = EmptyRun.finding(reading, options, settings) { findings.append(emptyRun) }
     findings += templates.flatMap(\.findings)
     demoteDocumentationFixes(in: &findings, of: reading)
 
+    let profiles = profilesByFile(of: clusters, templates: templates, in: reading)
+    let singleDomainFiles = Set(clusters.filter(\.acceptsSingleDomain).flatMap(\.cluster.files))
     let suppressed = applySuppressions(
-      to: &findings, of: reading, settings: settings,
-      profiles: profilesByFile(of: clusters, templates: templates, in: reading),
-      singleDomainFiles: Set(clusters.filter(\.acceptsSingleDomain).flatMap(\.cluster.files)))
+      to: &findings, of: reading, settings: settings, profiles: profiles,
+      singleDomainFiles: singleDomainFiles)
     SharedFlagFixes.confine(&findings, of: reading)
 
     var summaries = clusters.compactMap(\.report)
     let unattachedTemplates = attachUncheckedTemplates(of: reading, to: &summaries)
     var report = CheckReport(
-      version: HaplanVersion.text, clusters: summaries, findings: deduplicated(findings, reading),
+      version: HaplanVersion.text, clusters: summaries,
+      findings: deduplicated(findings, in: reading),
       problems: problems(of: reading), skipped: reading.skipped, fileCount: reading.fileCount,
       rules: checker.rules.map { $0.about }, suppressed: suppressed)
-    let tally = RequirementTally(clusters, settings)
+
+    // A run without findings may still have left requirements or files unchecked, so report those.
+    let tally = RequirementTally(clusters, settings: settings)
     report.unprovenCount = tally.unprovenCount + hiddenPolicies.findings.count
     report.deselectedCount = tally.deselectedCount
     report.limitedScopes = tally.limitedScopes
@@ -57,7 +62,7 @@ package enum Checking {
     }
     report.notices += hiddenPolicies.notices + tally.notices
     if detail == .complete,
-      let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs)
+      let notice = IgnoredFindings.notice(for: reading, settings: settings, jobs: options.jobs)
     {
       report.notices.append(notice)
     }
@@ -68,27 +73,31 @@ package enum Checking {
   private static func reliableFindings(of clusters: [CheckedCluster], in reading: Reading)
     -> [Finding]
   {
-    let misread = reading.problems.compactMap(\.problem.misread)
-    return clusters.flatMap { checked in
-      removingUnreliable(
-        withoutFixesOfUnreadValues(checked),
-        misread.filter { checked.cluster.files.contains($0.file) })
+    let misreadSpans = reading.problems.compactMap(\.problem.misread)
+    var result: [Finding] = []
+    for checked in clusters {
+      let findings = withoutFixesOfUnreadValues(checked)
+      let misreadInCluster = misreadSpans.filter { checked.cluster.files.contains($0.file) }
+      result += removingUnreliable(findings, misreadSpans: misreadInCluster)
     }
+    return result
   }
 
-  /// Returns a cluster's findings without the fixes that edit a value which haplan did not understand. The
-  /// finding about that value may still correct its spelling.
+  /// Returns a cluster's findings without the fixes that edit a value which haplan did not understand.
   private static func withoutFixesOfUnreadValues(_ checked: CheckedCluster) -> [Finding] {
-    let unread = checked.cluster.stated.unreadKeys.map(\.name.span)
-    if unread.isEmpty { return checked.findings }
+    let unreadSpans = checked.cluster.stated.unreadKeys.map(\.name.span)
+    if unreadSpans.isEmpty { return checked.findings }
+
+    func touchesUnreadValue(_ edit: TextEdit) -> Bool {
+      unreadSpans.contains { $0.overlaps(edit.span) }
+    }
 
     return checked.findings.map { finding in
+      // The finding about the value itself may still correct its spelling.
       if finding.rule == Catalog.unreadKey.name { return finding }
 
       var finding = finding
-      finding.fixes.removeAll { fix in
-        fix.edits.contains { edit in unread.contains { $0.overlaps(edit.span) } }
-      }
+      finding.fixes.removeAll { $0.edits.contains(where: touchesUnreadValue) }
       return finding
     }
   }
@@ -141,6 +150,7 @@ package enum Checking {
         guard let inventory else { return false }
         return reading.describedClusters[index].files.contains(inventory)
       }
+      // With only one cluster, the template can belong to no other.
       let owner = reports.count == 1 ? 0 : reports.indices.first(where: usesInventory)
       guard let owner else {
         if !template.isPartlyChecked { unattached.append(template) }
@@ -155,39 +165,50 @@ package enum Checking {
     return unattached
   }
 
-  /// Removes the findings in `misread` spans. If there is such a span, the other findings keep only
-  /// their safe fixes, and only those that involve no misread file.
-  private static func removingUnreliable(_ findings: [Finding], _ misread: [Span]) -> [Finding] {
-    let files = Set(misread.map(\.file))
-    if files.isEmpty { return findings }
-    return findings.compactMap { finding in
-      if misread.contains(where: { $0.overlaps(finding.span) }) { return nil }
-      var finding = finding
-      let places = [finding.span] + finding.related.map(\.span)
+  /// Removes the findings about text that parses differently than its author intended. If there is
+  /// such text, the other findings keep only their safe fixes, and only those that involve no misread file.
+  private static func removingUnreliable(_ findings: [Finding], misreadSpans: [Span]) -> [Finding] {
+    let misreadFiles = Set(misreadSpans.map(\.file))
+    if misreadFiles.isEmpty { return findings }
+
+    var reliable: [Finding] = []
+    for var finding in findings {
+      let isAboutMisreadText = misreadSpans.contains { $0.overlaps(finding.span) }
+      if isAboutMisreadText { continue }
+
+      let findingSpans = [finding.span] + finding.related.map(\.span)
       finding.fixes.removeAll { fix in
-        fix.safety != .safe
-          || (places + fix.edits.map(\.span)).contains { files.contains($0.file) }
+        if fix.safety != .safe { return true }
+        let involvedSpans = findingSpans + fix.edits.map(\.span)
+        return involvedSpans.contains { misreadFiles.contains($0.file) }
       }
-      return finding
+      reliable.append(finding)
     }
+    return reliable
   }
 
   /// Removes the findings that comments suppress, and adds findings for faulty or unused
-  /// suppressions. Returns the removed findings. `singleDomainFiles` belong to the clusters whose
-  /// profile and requirements permit a single failure domain.
+  /// suppressions. Returns the removed findings.
+  ///
+  /// - Parameters:
+  ///   - profiles: The profile that each file was checked with. Only these files are searched for comments.
+  ///   - singleDomainFiles: The files of the clusters whose profile and requirements permit a single
+  ///     failure domain.
   private static func applySuppressions(
     to findings: inout [Finding], of reading: Reading, settings: RuleSettings,
     profiles: [FileID: Profile], singleDomainFiles: Set<FileID>
   ) -> [SuppressedFinding] {
     let files = profiles.keys.sorted().compactMap { reading.file($0) }
-    let today = { CalendarDay(daysSince1970: System.daysSince1970) }
-    var review = SuppressionReview(files: files) { today() }
+    var review = SuppressionReview(files: files) {
+      CalendarDay(daysSince1970: System.daysSince1970)
+    }
     guard !review.isEmpty else { return [] }
     findings = review.filter(findings, of: reading.models.map(\.identity))
 
     func severity(of rule: RuleMetadata, in file: FileID) -> Severity? {
       guard let profile = profiles[file] else { return nil }
-      return settings.severity(of: rule, in: file, graded: rule.grades.first?.severity(in: profile))
+      let defaultSeverity = rule.grades.first?.severity(in: profile)
+      return settings.severity(of: rule, in: file, graded: defaultSeverity)
     }
 
     // A suppression counts as unused only if its rule could have reported a finding.
@@ -212,25 +233,32 @@ package enum Checking {
     ProblemReport(problems: reading.problems, files: reading.files)
   }
 
-  /// Deduplicates file-level findings, which repeat if a file holds several clusters. Also drops
-  /// findings next to an input problem, such as a syntax error, because they only follow from it.
-  private static func deduplicated(_ findings: [Finding], _ reading: Reading) -> [Finding] {
+  /// Returns the findings without those that repeat another finding or an input problem.
+  private static func deduplicated(_ findings: [Finding], in reading: Reading) -> [Finding] {
     let problemSpans = reading.problems.compactMap(\.problem.span)
-    var spansByRule: [String: Set<Span>] = [:]
+    var seenSpansByRule: [String: Set<Span>] = [:]
     return findings.filter { finding in
-      if problemSpans.contains(where: { isNear($0, to: finding.span, in: reading) }) {
-        return false
-      }
+      // A finding next to an input problem, such as a syntax error, only follows from that problem.
+      let isNextToProblem = problemSpans.contains { isNear($0, to: finding.span, in: reading) }
+      if isNextToProblem { return false }
+
+      // A finding that names no cluster is about a file, and repeats for each cluster in that file.
       if finding.cluster != nil { return true }
-      return spansByRule[finding.rule, default: []].insert(finding.span).inserted
+      return seenSpansByRule[finding.rule, default: []].insert(finding.span).inserted
     }
   }
 
   /// Returns whether two spans are close together on one line.
   private static func isNear(_ first: Span, to second: Span, in reading: Reading) -> Bool {
-    let both = first.union(second)
-    return first.file == second.file && both.range.count < 200
-      && reading.file(first.file)?.text(both).hasSubstring("\n") == false
+    guard first.file == second.file else { return false }
+
+    // Being on one line is not enough, because a whole JSON document can be a single line.
+    let maxBytes = 200
+    let coveringSpan = first.union(second)
+    guard coveringSpan.range.count < maxBytes, let file = reading.file(first.file) else {
+      return false
+    }
+    return !file.text(coveringSpan).hasSubstring("\n")
   }
 
   /// Checks generated files before they are written to a directory of their own. Returns each
@@ -238,24 +266,30 @@ package enum Checking {
   package static func findings(
     inDrafts drafts: [(path: String, text: String)], profile: Profile?
   ) -> [(path: String, finding: Finding)] {
-    let directory = "draft"
     var options = Options()
     options.profile = profile
     options.allowsEmpty = true
     options.configuration = .none
+
+    // Present the drafts as the result of scanning a directory that exists only in memory.
+    let directory = "draft"
+    let pathPrefix = "\(directory)/"
     var list = InputList()
     var texts: [String: [UInt8]] = [:]
     for (index, draft) in drafts.enumerated() {
-      let (path, bytes) = ("\(directory)/\(draft.path)", Array(draft.text.utf8))
+      let path = pathPrefix + draft.path
+      let bytes = Array(draft.text.utf8)
       texts[path] = bytes
       let file = SourceFile(id: FileID(UInt32(index)), path: path, bytes: bytes)
-      list.inputs.append(.init(file: file, origin: .scanned(directory: directory)))
+      list.inputs.append(InputList.Input(file: file, origin: .scanned(directory: directory)))
     }
+
     let reading = Reading.read(list, options: options, texts: texts, isClosed: true)
-    return report(of: reading, options: options, detail: .findings).findings.compactMap { finding in
-      reading.file(finding.span.file).map {
-        (String($0.path.dropFirst(directory.count + 1)), finding)
-      }
+    let findings = report(of: reading, options: options, detail: .findings).findings
+    return findings.compactMap { finding in
+      guard let file = reading.file(finding.span.file) else { return nil }
+      let draftPath = String(file.path.dropFirst(pathPrefix.count))
+      return (path: draftPath, finding: finding)
     }
   }
 }

@@ -29,27 +29,32 @@ struct ClusterChecker: Sendable {
     adviceCheck = detail == .complete ? reading.ruleCheck(settings) : nil
 
     let catalog = detail == .errors ? settings.rulesBehindErrors : Catalog.rules
+    // If the settings differ between files, a rule that is off for one file may be on for another.
     let canSkipDisabledRules = settings.isUniform && !settings.runsAllRules
     rules = canSkipDisabledRules ? catalog.filter { settings.isEnabled($0.about) } : catalog
 
-    // Templates are not linted, but their verdict must meet the requirements.
-    rulesAfterStartup =
-      reading.isUnrendered
-      ? rules.filter { $0.about.category == .requirements } : rules.without(StartupFailures.rules)
+    if reading.isUnrendered {
+      // Templates are not linted, but their verdict must meet the requirements.
+      rulesAfterStartup = rules.filter { $0.about.category == .requirements }
+    } else {
+      rulesAfterStartup = rules.without(StartupFailures.rules)
+    }
   }
 
   /// Checks the models in parallel. The search for a fix is slow, so only the first
   /// `maxFixes` failing clusters get one.
   func checkModels(jobs: Int?) -> [CheckedCluster] {
     let models = reading.models
+    // A cluster this early in the list is certain to be among the first to fail, if it fails at all.
     var results = Parallel.map(count: models.count, jobs: jobs) { index in
       check(models[index], at: index, findsFix: index < CheckReport.maxFixes)
     }
 
     // Only now is it known which of the later clusters are among the first to fail.
-    let failing = results.indices.filter { results[$0].report?.needsFix == true }
-    for index in failing.prefix(CheckReport.maxFixes) where index >= CheckReport.maxFixes {
-      results[index] = check(models[index], at: index, findsFix: true)
+    let failingIndices = results.indices.filter { results[$0].report?.needsFix == true }
+    for index in failingIndices.prefix(CheckReport.maxFixes) {
+      let wasCheckedWithFix = index < CheckReport.maxFixes
+      if !wasCheckedWithFix { results[index] = check(models[index], at: index, findsFix: true) }
     }
     return results
   }
@@ -70,7 +75,11 @@ struct ClusterChecker: Sendable {
     }
   }
 
-  /// Checks the cluster at `index` in `reading.models`.
+  /// Runs the rules on a cluster, and builds its summary if the caller needs one.
+  ///
+  /// - Parameters:
+  ///   - index: The position of the cluster in `reading.models`.
+  ///   - findsFix: Whether to run the slow search for a topology change, if the cluster needs one.
   private func check(_ cluster: Cluster, at index: Int, findsFix: Bool) -> CheckedCluster {
     let silentRules = reading.silentRules[index]
     let assessment = Assessment(cluster, rules: adviceCheck)
@@ -82,6 +91,7 @@ struct ClusterChecker: Sendable {
     view.needsOnlyErrors = needsOnlyErrors
 
     var findings = run(remainingRules(after: silentRules), in: view)
+    // The incomplete clusters follow the described ones, and get no verdict.
     let isIncomplete = index >= reading.describedClusters.count
     guard includesSummaries, !isIncomplete else {
       return CheckedCluster(view, findings: findings, report: nil)
@@ -92,21 +102,24 @@ struct ClusterChecker: Sendable {
     if findsFix, report.needsFix {
       // The findings about topology and the summary get the same verified advice.
       findings = view.addingAdvice(to: findings)
-      report.addFix(from: assessment, isPrinted: findings.contains { !$0.helpSteps.isEmpty })
+      let isPrintedWithFinding = findings.contains { !$0.helpSteps.isEmpty }
+      report.addFix(from: assessment, isPrinted: isPrintedWithFinding)
     }
     return CheckedCluster(view, findings: findings, report: report)
   }
 
   /// Returns the rules to run, given the startup rules that have already run and found nothing.
   private func remainingRules(after silentRules: [any Rule.Type]) -> [any Rule.Type] {
-    if silentRules.count == StartupFailures.rules.count { return rulesAfterStartup }
+    let passedAllStartupRules = silentRules.count == StartupFailures.rules.count
+    if passedAllStartupRules { return rulesAfterStartup }
     return silentRules.isEmpty ? rules : rules.without(silentRules)
   }
 
+  /// Returns the findings of these rules, with the text edits for their fixes.
   private func run(_ rules: [any Rule.Type], in view: ClusterView) -> [Finding] {
-    RuleEngine.findings(
-      in: view, rules: rules, loudness: settings.severity,
-      edits: EditBuilder(cluster: view.cluster, files: reading.files, editors: editors).edits)
+    let editBuilder = EditBuilder(cluster: view.cluster, files: reading.files, editors: editors)
+    return RuleEngine.findings(
+      in: view, rules: rules, loudness: settings.severity, edits: editBuilder.edits)
   }
 }
 

@@ -27,28 +27,38 @@ package struct DirectoryWriter {
     do throws(System.Failure) {
       guard let kind = System.kind(of: path) else { return try createDirectory() }
       guard kind == .directory else { throw System.Failure(message: "is not a directory") }
-      let present = try Self.list(path, below: "")
-      let conflictingFiles = conflictingFiles()
-      if !conflictingFiles.isEmpty, !overwriting {
-        throw System.Failure(
-          message:
-            "already contains \(Self.named(conflictingFiles)) with different content; choose "
-            + "another directory, or pass --overwrite")
-      }
-      let readOnly = conflictingFiles.filter { System.isReadOnly("\(path)/\($0)") }
-      guard readOnly.isEmpty else {
-        throw System.Failure(
-          message:
-            "was not changed, because \(Self.named(readOnly)) \(readOnly.count == 1 ? "is" : "are") read-only"
-        )
-      }
-      let own = Set(files.map(\.path))
-      others = present.filter { !own.contains($0) }
+
+      // Check every file before writing any, so that a refusal leaves the directory unchanged.
+      let existingPaths = try Self.listRecursively(path, prefix: "")
+      try checkConflicts(overwriting: overwriting)
+
+      let ownPaths = Set(files.map(\.path))
+      others = existingPaths.filter { !ownPaths.contains($0) }
+
+      // A read-only file that passed the check already has the right contents.
       for file in files where !System.isReadOnly("\(path)/\(file.path)") {
         try Self.write(file, in: path)
       }
     } catch {
       throw Refusal("\(path) \(error.message)")
+    }
+  }
+
+  /// Throws if a file exists with different contents, unless it is writable and `overwriting` is set.
+  private func checkConflicts(overwriting: Bool) throws(System.Failure) {
+    let conflicts = conflictingFiles()
+    if !conflicts.isEmpty, !overwriting {
+      throw System.Failure(
+        message:
+          "already contains \(Self.named(conflicts)) with different content; choose "
+          + "another directory, or pass --overwrite")
+    }
+
+    let readOnly = conflicts.filter { System.isReadOnly("\(path)/\($0)") }
+    if !readOnly.isEmpty {
+      let verb = readOnly.count == 1 ? "is" : "are"
+      throw System.Failure(
+        message: "was not changed, because \(Self.named(readOnly)) \(verb) read-only")
     }
   }
 
@@ -59,39 +69,49 @@ package struct DirectoryWriter {
 
   /// Returns the files that already exist with different contents.
   private func conflictingFiles() -> [String] {
-    files.filter { file in
-      let place = "\(path)/\(file.path)"
-      guard System.kind(of: place) != nil else { return false }
-      let bytes = Array(file.text.utf8)
-      return (try? System.read(place, limit: bytes.count)) != bytes
-    }.map(\.path)
+    var conflicts: [String] = []
+    for file in files {
+      let destination = "\(path)/\(file.path)"
+      guard System.kind(of: destination) != nil else { continue }
+
+      // A longer file exceeds the limit, and so counts as different, as an unreadable one does.
+      let newBytes = Array(file.text.utf8)
+      let existingBytes = try? System.read(destination, limit: newBytes.count)
+      if existingBytes != newBytes { conflicts.append(file.path) }
+    }
+    return conflicts
   }
 
+  /// Creates the directory with all of its files in one atomic step.
   private func createDirectory() throws(System.Failure) {
     try System.makeDirectory(path) { directory throws(System.Failure) in
       for file in files { try Self.write(file, in: directory) }
     }
   }
 
+  /// Writes one file below `directory`, and creates the subdirectories in its path.
   private static func write(
     _ file: (path: String, text: String), in directory: String
   ) throws(System.Failure) {
-    let place = "\(directory)/\(file.path)"
-    if let directory = PathName.directory(of: place) { try System.makeDirectory(directory) }
-    try System.writeFile(place, Array(file.text.utf8))
+    let destination = "\(directory)/\(file.path)"
+    if let parent = PathName.directory(of: destination) { try System.makeDirectory(parent) }
+    try System.writeFile(destination, Array(file.text.utf8))
   }
 
-  private static func list(_ directory: String, below prefix: String) throws(System.Failure)
+  /// Returns the paths of all files below a directory, except those in `.git`. Each is relative to the
+  /// directory, with `prefix` in front. Symlinks are not followed.
+  private static func listRecursively(_ directory: String, prefix: String) throws(System.Failure)
     -> [String]
   {
     var found: [String] = []
     for entry in try System.list(directory) {
-      let name = prefix + entry.name
-      if System.kind(of: "\(directory)/\(entry.name)", followingLinks: false) == .directory {
+      let fullPath = "\(directory)/\(entry.name)"
+      let relativePath = prefix + entry.name
+      if System.kind(of: fullPath, followingLinks: false) == .directory {
         guard entry.name != ".git" else { continue }
-        found += try list("\(directory)/\(entry.name)", below: name + "/")
+        found += try listRecursively(fullPath, prefix: relativePath + "/")
       } else {
-        found.append(name)
+        found.append(relativePath)
       }
     }
     return found

@@ -20,92 +20,131 @@ struct EditBuilder {
   func overridingEdits(of fix: Fix, at anchor: Span) -> [TextEdit] {
     guard let file = files[anchor.file] else { return [] }
 
-    let inPlace = unmarkedEdits(of: fix)
-    let edits = editors.edits(of: file) { $0.edits(overridingFlags: inPlace, at: anchor) }
-    return marked(edits?.withoutOverlap ?? [], madeUp: fix.madeUp)
+    // The editor derives the override from the edits that would change the shared flags in place.
+    let inPlaceEdits = unmarkedEdits(of: fix)
+    let overrides = editors.edits(of: file) { editor in
+      editor.edits(overridingFlags: inPlaceEdits, at: anchor)
+    }
+    return marked(overrides?.withoutOverlap ?? [], madeUp: fix.madeUp)
   }
 
+  /// Returns the edits for a fix, without marks on made-up values. A partial fix could do harm, so
+  /// there are none if any of its changes cannot be made.
   private func unmarkedEdits(of fix: Fix) -> [TextEdit] {
     var edits: [TextEdit] = []
-    var removals: [Int: Set<String>] = [:]
-    var made: Set<[TextEdit]> = []
+    var removedNamesByFlagSet: [Int: Set<String>] = [:]
+    var seenEdits: Set<[TextEdit]> = []
     for change in fix.changes {
-      if case .removeFlag(let index, let name) = change {
-        removals[index, default: []].insert(name)
+      // All removals from one flag set are made together, below.
+      if case .removeFlag(let flagSetIndex, let name) = change {
+        removedNamesByFlagSet[flagSetIndex, default: []].insert(name)
         continue
       }
-      guard let more = self.edits(of: change) else { return [] }
+
+      guard let changeEdits = self.edits(of: change) else { return [] }
       // Load balancers that share a config file need the same edits, but only once.
-      if made.insert(more).inserted { edits += more }
+      if seenEdits.insert(changeEdits).inserted { edits += changeEdits }
     }
-    for (index, names) in removals {
-      guard cluster.flagSets.indices.contains(index),
-        let more = removal(of: names, from: cluster.flagSets[index])
+
+    for (flagSetIndex, names) in removedNamesByFlagSet {
+      guard cluster.flagSets.indices.contains(flagSetIndex),
+        let removalEdits = removal(of: names, from: cluster.flagSets[flagSetIndex])
       else { return [] }
-      edits += more
+      edits += removalEdits
     }
+
     // Offsets in a filtered dump or a rendered template do not apply to the original file.
     if edits.contains(where: { files[$0.span.file]?.isVerbatim == false }) { return [] }
     return edits.withoutOverlap ?? []
   }
 
-  /// Returns the edits with a mark on each address or DNS name that they make up, or copy from a
-  /// placeholder.
+  /// Returns the edits with a mark on each value that the user still has to replace.
+  ///
+  /// - Parameter madeUp: The values that the fix invents, such as the address of a new machine.
   private func marked(_ edits: [TextEdit], madeUp: [MadeUpValue]) -> [TextEdit] {
-    let copied = cluster.stated.marks.compactMap(\.madeUpValue).uniqued.filter { value in
-      value.text.hasSubstring(".") && !value.text.hasPrefix(MadeUpValue.prefix)
-        && edits.contains(where: value.isWritten)
-    }
-    guard !(copied + madeUp).isEmpty, let id = edits.first?.span.file,
-      edits.allSatisfy({ $0.span.file == id }), let file = files[id]
+    let valuesToMark = placeholders(copiedBy: edits) + madeUp
+    if valuesToMark.isEmpty { return edits }
+
+    // The form of a mark depends on the file's syntax, so edits to several files stay unmarked.
+    guard let id = edits.first?.span.file, edits.allSatisfy({ $0.span.file == id }),
+      let file = files[id]
     else { return edits }
 
     let marking = MadeUpMarking(file)
-    return marking.canComment(edits, on: madeUp)
-      ? marking.commenting(edits, on: copied + madeUp) : marking.prefixing(edits, names: madeUp)
+    if marking.canComment(edits, on: madeUp) { return marking.commenting(edits, on: valuesToMark) }
+    // JSON and multiline strings cannot take a comment, so the name itself has to be the mark.
+    return marking.prefixing(edits, names: madeUp)
   }
 
+  /// Returns the addresses and DNS names that are already marked as made up in the cluster's files, and
+  /// that the edits write again.
+  private func placeholders(copiedBy edits: [TextEdit]) -> [MadeUpValue] {
+    let markedValues = cluster.stated.marks.compactMap(\.madeUpValue).uniqued
+    return markedValues.filter { value in
+      let isAddressOrDNSName = value.text.hasSubstring(".")
+      let isOwnMark = value.text.hasPrefix(MadeUpValue.prefix)
+      return isAddressOrDNSName && !isOwnMark && edits.contains(where: value.isWritten)
+    }
+  }
+
+  /// Returns the edits for one change, or `nil` if the format of its file cannot express it.
   private func edits(of change: Change) -> [TextEdit]? {
     switch change {
-    case .setFlag(let index, let name, let value):
-      guard cluster.flagSets.indices.contains(index) else { return nil }
-      let set = cluster.flagSets[index]
-      let place = set.flag(name)?.valueSpan ?? insertionPoint(in: set)
-      return files[place.file].flatMap { FlagEditing.set(name, to: value, in: set, file: $0) }
+    case .setFlag(let flagSetIndex, let name, let value):
+      guard cluster.flagSets.indices.contains(flagSetIndex) else { return nil }
+      let flagSet = cluster.flagSets[flagSetIndex]
+      let location = flagSet.flag(name)?.valueSpan ?? insertionPoint(in: flagSet)
+      guard let file = files[location.file] else { return nil }
+      return FlagEditing.set(name, to: value, in: flagSet, file: file)
+
     case .addLeaseTimings(let timings, let components, let document):
       guard let file = files[document.anchor.file] else { return nil }
-      return editors.edits(of: file) {
-        $0.edits(adding: timings, on: components, at: document.anchor)
+      return editors.edits(of: file) { editor in
+        editor.edits(adding: timings, on: components, at: document.anchor)
       }
-    case .removeFlag: return nil
-    case .changeBalancer(let index, let change):
-      guard cluster.balancers.indices.contains(index) else { return nil }
-      let balancer = cluster.balancers[index]
-      return files[balancer.span.file].flatMap {
-        BalancerEditing.edits(change, of: balancer, file: $0, configs: configs)
-      }
+
+    case .removeFlag:
+      // The caller collects removals, and passes them to `removal(of:from:)`.
+      return nil
+
+    case .changeBalancer(let balancerIndex, let balancerChange):
+      guard cluster.balancers.indices.contains(balancerIndex) else { return nil }
+      let balancer = cluster.balancers[balancerIndex]
+      guard let file = files[balancer.span.file] else { return nil }
+      return BalancerEditing.edits(balancerChange, of: balancer, file: file, configs: configs)
+
     case .replaceText(let span, let text):
       return [TextEdit(span, text)]
     }
   }
 
-  /// Returns the edits that remove flags. A command line's flags may be in environment files, and
-  /// are removed there. Returns `nil` for any other flag set that spans several files.
-  private func removal(of names: Set<String>, from set: FlagSet) -> [TextEdit]? {
-    let homes = Set(set.flags.filter { names.contains($0.name) }.map(\.nameSpan.file)).sorted()
-    guard
-      set.style == .commandLine
-        || set.flags.allSatisfy({ $0.entrySpan.file == set.anchor.file })
-    else { return nil }
-    return homes.map { home in
-      files[home].flatMap { FlagEditing.remove(names, from: set, file: $0) }
-    }.allJoined
+  /// Returns the edits that remove the named flags, or `nil` if any of them cannot be removed.
+  private func removal(of names: Set<String>, from flagSet: FlagSet) -> [TextEdit]? {
+    // A command line's flags may be in environment files, and are removed there. Any other flag set
+    // can be edited only if it is in a single file.
+    if flagSet.style != .commandLine {
+      let isInOneFile = flagSet.flags.allSatisfy { $0.entrySpan.file == flagSet.anchor.file }
+      guard isInOneFile else { return nil }
+    }
+
+    let removedFlags = flagSet.flags.filter { names.contains($0.name) }
+    var edits: [TextEdit] = []
+    for id in Set(removedFlags.map(\.nameSpan.file)).sorted() {
+      guard let file = files[id],
+        let fileEdits = FlagEditing.remove(names, from: flagSet, file: file)
+      else { return nil }
+      edits += fileEdits
+    }
+    return edits
   }
 
   /// Returns the location for a new flag: next to similar fields, or else at the flag set's anchor.
   /// For a unit, that is the unit file, even if other flags come from environment files.
   private func insertionPoint(in set: FlagSet) -> Span {
     guard case .namedFields = set.style else { return set.anchor }
-    return set.flags.last { $0.nameSpan != $0.valueSpan }?.valueSpan ?? set.anchor
+
+    // A flag whose name and value share one span has no field of its own to follow.
+    let lastField = set.flags.last { $0.nameSpan != $0.valueSpan }
+    return lastField?.valueSpan ?? set.anchor
   }
 }

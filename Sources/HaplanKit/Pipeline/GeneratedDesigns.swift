@@ -29,24 +29,31 @@ package struct GeneratedDesigns {
     return ["the control-plane nodes and the etcd members are each spread evenly over \(names)"]
   }
 
+  /// Returns the name and the YAML of the design with this topology and number of etcd members.
   private func spec(_ topology: Topology, members: Int) -> (name: String, text: String) {
     let name = "\(topology.rawValue)-\(members)"
     let isStacked = topology == .stacked
+    let nodeCount = isStacked ? members : externalControlPlanes
+    let etcd = isStacked ? "stacked" : "{topology: external, \(placement(of: members))}"
     let text = """
       name: \(name)
-      controlPlane: {\(placement(of: isStacked ? members : externalControlPlanes))}
-      etcd: \(isStacked ? "stacked" : "{topology: external, \(placement(of: members))}")
+      controlPlane: {\(placement(of: nodeCount))}
+      etcd: \(etcd)
 
       """
     return (name, text)
   }
 
-  /// Returns the entry that gives a number of machines. The first zones get the remainder.
+  /// Returns the YAML entry that spreads `count` machines evenly over the zones, such as
+  /// `zones: {"a": 2, "b": 1}`. Without zones, the entry is `count: 3`.
   private func placement(of count: Int) -> String {
     if zones.isEmpty { return "count: \(count)" }
 
+    let machinesPerZone = count / zones.count
+    let remainder = count % zones.count
+    // The first zones get the remainder, and a zone without a machine is left out.
     let shares = zones.prefix(count).enumerated().map { index, zone in
-      let share = count / zones.count + (index < count % zones.count ? 1 : 0)
+      let share = index < remainder ? machinesPerZone + 1 : machinesPerZone
       return "\(YAMLText.quoted(zone)): \(share)"
     }
     return "zones: {\(shares.joined(separator: ", "))}"

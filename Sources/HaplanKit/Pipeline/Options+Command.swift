@@ -13,9 +13,9 @@ extension Options {
 
   /// Returns a `table` or `report` command that has the requirements and the failure rates of this run.
   package func reviewCommand(_ words: [String]) -> SuggestedCommand {
-    let rates = failureRates.map { "\($0)=\($1.unavailability)" }.sorted()
-    return SuggestedCommand(
-      words + surviveFlags + rates.flatMap { ["--assume", $0] }, input: commandInput)
+    let assumptions = failureRates.map { type, rate in "\(type)=\(rate.unavailability)" }
+    let assumeFlags = assumptions.sorted().flatMap { ["--assume", $0] }
+    return SuggestedCommand(words + surviveFlags + assumeFlags, input: commandInput)
   }
 
   /// The arguments with which another command reads the same input.
@@ -47,9 +47,12 @@ extension Options {
 
   /// Whether a second command would read the same inputs from the flags that `command` writes.
   package var isRepeatable: Bool {
-    !paths.contains("-") && collectors.isEmpty && live == LiveOptions()
+    let readsStandardInput = paths.contains("-")
+    let hasLiveOptions = live != LiveOptions()
+    return !readsStandardInput && collectors.isEmpty && !hasLiveOptions
   }
 
+  /// The flags that decide how the inputs are read, which every command accepts.
   private var inputFlags: [String] {
     var flags: [String] = []
     switch configuration {
@@ -66,13 +69,15 @@ extension Options {
 
   private var surviveFlags: [String] { survive.flatMap { ["--survive", $0.failures.described] } }
 
+  /// The flags that reproduce this run's requirements, rule selection and baseline in `check`.
   private var checkFlags: [String] {
     var flags = surviveFlags
     if let takeoverLimit { flags += ["--failover", GoDuration.format(takeoverLimit)] }
     if let kubernetesVersion { flags += ["--kubernetes-version", kubernetesVersion] }
     if !selected.isEmpty { flags += ["--select", selected.sorted().joined(separator: ",")] }
     if !ignored.isEmpty { flags += ["--ignore", ignored.sorted().joined(separator: ",")] }
-    flags += severities.map { "\($0)=\($1.rawValue)" }.sorted().flatMap { ["--severity", $0] }
+    let overrides = severities.map { rule, severity in "\(rule)=\(severity.rawValue)" }
+    for override in overrides.sorted() { flags += ["--severity", override] }
     if let baselinePath { flags += ["--baseline", baselinePath] }
     return flags
   }

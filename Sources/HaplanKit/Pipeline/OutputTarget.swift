@@ -29,35 +29,41 @@ package enum OutputTarget {
     guard let bytes = try? System.read(path, limit: SyntaxLimits.fileBytes), !bytes.isEmpty,
       bytes != result
     else {
+      // The file is missing, unreadable, empty or already up to date.
       self = .replaceable
       return
     }
 
+    // If the path is a symlink, the name of its target shows what kind of file would be replaced.
     let realPath = System.realPath(path) ?? path
     self = Self.classify(
       SourceFile(id: FileID(0), path: realPath, bytes: bytes),
       for: SourceFile(id: FileID(0), path: realPath, bytes: result))
   }
 
+  /// Classifies the content of an existing file, given the `result` that would replace it.
   private static func classify(_ old: SourceFile, for result: SourceFile) -> OutputTarget {
     let fileExtension = old.name.inLowercase.words(separatedBy: ".").last ?? ""
-    let text = String(decoding: old.bytes, as: UTF8.self)
+    let oldText = String(decoding: old.bytes, as: UTF8.self)
 
-    if TableCheck.hasTable(text) || pageExtensions.contains(fileExtension) {
+    // A page may mix haplan's tables with text that the user wrote, which must not be lost.
+    let hasTable = TableCheck.hasTable(oldText)
+    if hasTable || pageExtensions.contains(fileExtension) {
       let involvesTable =
-        TableCheck.hasTable(text)
-        || TableCheck.hasTable(String(decoding: result.bytes, as: UTF8.self))
-      return involvesTable && TableFileKind.hasUsersText(text) ? .usersPage : .replaceable
+        hasTable || TableCheck.hasTable(String(decoding: result.bytes, as: UTF8.self))
+      return involvesTable && TableFileKind.hasUsersText(oldText) ? .usersPage : .replaceable
     }
     if reportExtensions.contains(fileExtension) { return .replaceable }
 
+    // Both JSON reports and baselines have a `formatVersion`, but only a report can be generated again.
     if let root = roots(of: old).first, root["formatVersion"] != nil {
       let isBaseline = root["accepted"] != nil && root["clusters"] == nil
       return isBaseline ? .config : .replaceable
     }
 
-    let specs = specNames(in: old)
-    if !specs.isEmpty, specs.isSubset(of: specNames(in: result)) {
+    // A spec of the same clusters is probably an earlier result, which the user may have edited since.
+    let oldSpecNames = specNames(in: old)
+    if !oldSpecNames.isEmpty, oldSpecNames.isSubset(of: specNames(in: result)) {
       return old.isPreserved(by: result) ? .replaceable : .earlierSpec
     }
 

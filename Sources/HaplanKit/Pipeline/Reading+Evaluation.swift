@@ -10,77 +10,107 @@ extension Reading {
   /// its cluster, and verifies its advice with the same rules. Pass the `findings` of `check` if they
   /// are known.
   package func evaluate(_ clusters: [Cluster], findings: [Finding]? = nil) -> [Assessment] {
-    zip(clusters, ruleChecks(for: clusters, findings: findings)).map { Assessment($0, rules: $1) }
+    let checks = ruleChecks(for: clusters, findings: findings)
+    return zip(clusters, checks).map { cluster, check in Assessment(cluster, rules: check) }
   }
 
-  /// Returns the link to the rules for each cluster, with the errors that `check` reports for it.
+  /// Returns a `RuleCheck` for each cluster, with the errors that `check` reports for that cluster.
+  ///
+  /// - Parameter findings: The findings of `check`, if they are known. Otherwise the rules run here.
   func ruleChecks(for clusters: [Cluster], findings: [Finding]? = nil) -> [RuleCheck] {
     let options = options.withConfiguredBaseline
-    let errors = (findings ?? Checking.report(of: self, options: options, detail: .errors).findings)
-      .filter { $0.severity == .error }
-    let byCluster = Dictionary(grouping: errors, by: \.cluster)
-    let byFile = Dictionary(grouping: byCluster[nil] ?? [], by: \.span.file)
-    let rules = ruleCheck(RuleSettings(options, self))
+    let findings = findings ?? Checking.report(of: self, options: options, detail: .errors).findings
+    let errors = findings.filter { $0.severity == .error }
+    let errorsByCluster = Dictionary(grouping: errors, by: \.cluster)
+    // An error that names no cluster is about a file, and counts for every cluster that uses the file.
+    let errorsByFile = Dictionary(grouping: errorsByCluster[nil] ?? [], by: \.span.file)
+
+    let sharedCheck = ruleCheck(RuleSettings(options, self))
     return clusters.map { cluster in
-      var rules = rules
-      let own = (byCluster[cluster.name] ?? []) + cluster.files.flatMap { byFile[$0] ?? [] }
-      rules.errors = own.map(\.rule)
-      return rules
+      let clusterErrors = errorsByCluster[cluster.name] ?? []
+      let fileErrors = cluster.files.flatMap { errorsByFile[$0] ?? [] }
+      var check = sharedCheck
+      check.errors = (clusterErrors + fileErrors).map(\.rule)
+      return check
     }
   }
 
-  /// Returns a link to the rules that evaluates changed clusters under the run's settings.
+  /// Returns the callbacks through which an `Assessment` runs the rules under this run's settings, for
+  /// example to verify that a proposed change causes no error.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
-    let usedNames = UsedNames { [files] id in files[id].map(Self.possibleHostNames) ?? [] }
+    let usedNames = UsedNames { [files] id in
+      guard let file = files[id] else { return [] }
+      return Self.possibleHostNames(in: file)
+    }
     let examples = examples
     let hasProblems = !problems.isEmpty
-    @Sendable func view(of assessment: Assessment) -> ClusterView {
-      ClusterView(
-        cluster: assessment.cluster, assessment: assessment,
-        profile: settings.profile(of: assessment.cluster), files: files, namedFiles: namedFiles,
-        offersAdvice: false)
-    }
+
     var check = RuleCheck(
       usedNames: usedNames,
       provesOutage: { assessment in
-        let view = view(of: assessment)
+        let view = makeView(of: assessment, settings: settings)
         view.examples = examples
         // An input problem fails the run by itself.
-        return hasProblems
-          || RuleEngine.findings(in: view, edits: { _ in [] }).contains { $0.severity == .error }
+        return hasProblems || Self.hasErrorAtDefaultSeverity(view)
       },
-      run: { assessment in
-        let view = view(of: assessment)
-        view.needsOnlyErrors = !settings.raisesToError
-        return RuleEngine.findings(
-          in: view, rules: settings.rulesBehindErrors, loudness: settings.severity,
-          edits: { _ in [] }
-        ).filter { $0.severity == .error }.map(\.rule)
-      })
-    check.onlyNotesCrash = { assessment in
-      let findings = RuleEngine.findings(
-        in: view(of: assessment), rules: Catalog.crashRules, loudness: settings.severity,
-        edits: { _ in [] })
-      return findings.map(\.severity).max() == .note
-    }
+      run: { assessment in rulesOfErrors(in: assessment, settings: settings) })
+    check.onlyNotesCrash = { assessment in reportsCrashAsNote(in: assessment, settings: settings) }
     return check
+  }
+
+  private static func hasErrorAtDefaultSeverity(_ view: ClusterView) -> Bool {
+    RuleEngine.findings(in: view, edits: { _ in [] }).contains { $0.severity == .error }
+  }
+
+  /// Returns the name of the rule behind each error that `check` would report for a cluster.
+  private func rulesOfErrors(in assessment: Assessment, settings: RuleSettings) -> [String] {
+    let view = makeView(of: assessment, settings: settings)
+    // Warnings can be skipped, unless a setting turns some of them into errors.
+    view.needsOnlyErrors = !settings.raisesToError
+
+    let findings = RuleEngine.findings(
+      in: view, rules: settings.rulesBehindErrors, loudness: settings.severity, edits: { _ in [] })
+    return findings.filter { $0.severity == .error }.map(\.rule)
+  }
+
+  /// Returns whether `check` reports a VIP that stays after a process crash, but only as a note.
+  private func reportsCrashAsNote(in assessment: Assessment, settings: RuleSettings) -> Bool {
+    let findings = RuleEngine.findings(
+      in: makeView(of: assessment, settings: settings), rules: Catalog.crashRules,
+      loudness: settings.severity, edits: { _ in [] })
+    let highestSeverity = findings.map(\.severity).max()
+    return highestSeverity == .note
+  }
+
+  /// Returns the view of a cluster that the rules check, without any advice.
+  private func makeView(of assessment: Assessment, settings: RuleSettings) -> ClusterView {
+    ClusterView(
+      cluster: assessment.cluster, assessment: assessment,
+      profile: settings.profile(of: assessment.cluster), files: files, namedFiles: namedFiles,
+      offersAdvice: false)
   }
 
   /// Returns every word of a file that could be a host name, including those in an inventory's ranges.
   private static func possibleHostNames(in file: SourceFile) -> [String] {
-    let words = file.bytes.split { !$0.isNamePart && !"-.".utf8.contains($0) }
-    return words.map { String(decoding: $0, as: UTF8.self) }
-      + (InventoryEditing(file)?.hostNames ?? [])
+    func isHostNameByte(_ byte: UInt8) -> Bool { byte.isNamePart || "-.".utf8.contains(byte) }
+
+    let words = file.bytes.split { !isHostNameByte($0) }.map { String(decoding: $0, as: UTF8.self) }
+    // A range such as `node[1:3]` defines names that appear nowhere in the text.
+    let inventoryHosts = InventoryEditing(file)?.hostNames ?? []
+    return words + inventoryHosts
   }
 }
 
 extension Options {
   /// The options with the baseline that `check` would use. An invalid one is for `check` to report.
   package var withConfiguredBaseline: Options {
+    // A baseline from the command line replaces those in the configs.
+    guard baseline == nil else { return self }
+
     var options = self
-    for path in baseline == nil ? configuredBaselines : [] {
-      options.baseline =
-        (try? Baseline.read(path))?.adding(options.baseline ?? Baseline()) ?? options.baseline
+    for path in configuredBaselines {
+      guard let configured = try? Baseline.read(path) else { continue }
+      options.baseline = configured.adding(options.baseline ?? Baseline())
     }
     return options
   }

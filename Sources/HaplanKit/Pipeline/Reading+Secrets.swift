@@ -5,12 +5,16 @@ internal import Syntax
 extension Redactor {
   /// Collects the secrets in the files that the output of a run can quote.
   package mutating func learn(_ reading: Reading) {
-    var ids = Set(reading.inputs.lazy.filter(\.isRecognized).map(\.file.id))
-    for cluster in reading.clusters { ids.formUnion(cluster.files) }
+    var quotableFiles = Set(reading.inputs.lazy.filter(\.isRecognized).map(\.file.id))
+    for cluster in reading.clusters { quotableFiles.formUnion(cluster.files) }
+
+    // A rendered template has values from the files that define its variables.
     for file in reading.files {
-      guard let origin = file.origin else { continue }
-      ids.formUnion([file.id] + origin.substitutions.map(\.definition.file))
+      guard let template = file.origin else { continue }
+      let variableFiles = template.substitutions.map(\.definition.file)
+      quotableFiles.formUnion([file.id] + variableFiles)
     }
-    for file in ids.compactMap(reading.file) { learn(file) }
+
+    for file in quotableFiles.compactMap(reading.file) { learn(file) }
   }
 }

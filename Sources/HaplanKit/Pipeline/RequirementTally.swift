@@ -11,19 +11,22 @@ struct RequirementTally {
   /// One notice for each `--select` or `select` that turns requirements off.
   private(set) var notices: [String] = []
 
-  init(_ clusters: [CheckedCluster], _ settings: RuleSettings) {
+  init(_ clusters: [CheckedCluster], settings: RuleSettings) {
     for checked in clusters where !checked.requirements.isEmpty {
-      let unproven = checked.requirements.count { $0.status == .notProven }
-      unprovenCount += unproven
+      let unprovenInCluster = checked.requirements.count { $0.status == .notProven }
+      unprovenCount += unprovenInCluster
 
       let file = checked.cluster.mainFile
-      guard let setting = settings.selection(excluding: Catalog.unmetRequirement, in: file) else {
+      if let setting = settings.selection(excluding: Catalog.unmetRequirement, in: file) {
+        // With that rule turned off, even a requirement that is not met cannot fail the run.
+        deselectedCount += checked.requirements.count - unprovenInCluster
+        notices.append("the requirements are not checked, because \(setting) omits `requirements`")
+      } else {
         limitedScopes += checked.requirements.compactMap(\.scope)
-        continue
       }
-      deselectedCount += checked.requirements.count - unproven
-      notices.append("the requirements are not checked, because \(setting) omits `requirements`")
     }
+
+    // One setting usually applies to several clusters.
     notices = notices.uniqued
   }
 }

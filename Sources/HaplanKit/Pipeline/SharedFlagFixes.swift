@@ -12,60 +12,77 @@ struct SharedFlagFixes {
   private let clustersByName: [String: Cluster]
   private let clustersByFile: [FileID: [Cluster]]
   /// The names of the clusters that use a flag, by the locations of its name and its value.
-  private var users: [Span: Set<String>] = [:]
+  private var clustersByFlagSpan: [Span: Set<String>] = [:]
   /// The names of the clusters that have a fix with these edits.
   private var clustersByEdits: [[TextEdit]: Set<String>] = [:]
   /// The findings that involve their cluster's own entry, by location.
-  private var ownFindings: [Span: [Finding]] = [:]
+  private var ownFindingsBySpan: [Span: [Finding]] = [:]
   private let editors = ClusterEditors()
 
   /// Changes the fixes that would edit another cluster's flags.
   static func confine(_ findings: inout [Finding], of reading: Reading) {
     guard reading.describedClusters.count > 1 else { return }
-    let clustersByFile = reading.clustersBySharedFile
-    let indices = findings.indices.filter { index in
-      findings[index].fixes.flatMap(\.edits).contains { clustersByFile[$0.span.file] != nil }
-    }
-    if indices.isEmpty { return }
 
-    let fixes = SharedFlagFixes(
-      indices.map { findings[$0] }, of: reading, clustersByFile: clustersByFile)
-    for index in indices { findings[index] = fixes.confined(findings[index]) }
+    let clustersByFile = reading.clustersBySharedFile
+    func editsSharedFile(_ finding: Finding) -> Bool {
+      finding.fixes.flatMap(\.edits).contains { clustersByFile[$0.span.file] != nil }
+    }
+    let affectedIndices = findings.indices.filter { editsSharedFile(findings[$0]) }
+    if affectedIndices.isEmpty { return }
+
+    let sharedFixes = SharedFlagFixes(
+      affectedIndices.map { findings[$0] }, of: reading, clustersByFile: clustersByFile)
+    for index in affectedIndices { findings[index] = sharedFixes.confined(findings[index]) }
   }
 
+  /// Indexes which clusters use each flag, and which of them need each fix.
+  ///
+  /// - Parameters:
+  ///   - findings: The findings with a fix that edits a shared file.
+  ///   - clustersByFile: The clusters that use each shared file.
   private init(_ findings: [Finding], of reading: Reading, clustersByFile: [FileID: [Cluster]]) {
     self.reading = reading
     self.clustersByFile = clustersByFile
-    clustersByName = Dictionary(clustersByFile.values.joined().map { ($0.name, $0) }) { first, _ in
-      first
-    }
+    // A cluster appears once for each of its shared files.
+    let namedClusters = clustersByFile.values.joined().map { ($0.name, $0) }
+    clustersByName = Dictionary(namedClusters, uniquingKeysWith: { first, _ in first })
 
     for (name, cluster) in clustersByName {
       for flag in cluster.invocations.flatMap(\.flags) {
-        for span in [flag.nameSpan, flag.valueSpan] { users[span, default: []].insert(name) }
+        clustersByFlagSpan[flag.nameSpan, default: []].insert(name)
+        clustersByFlagSpan[flag.valueSpan, default: []].insert(name)
       }
     }
+
     for finding in findings {
-      guard let cluster = finding.cluster.flatMap({ clustersByName[$0] }) else { continue }
+      guard let name = finding.cluster, let cluster = clustersByName[name] else { continue }
       for fix in finding.fixes { clustersByEdits[fix.edits, default: []].insert(cluster.name) }
       if !cluster.inheritsFault(of: finding) {
-        ownFindings[finding.span, default: []].append(finding)
+        ownFindingsBySpan[finding.span, default: []].append(finding)
       }
     }
   }
 
+  /// Returns the finding with fixes that change only the clusters that have its fault.
   private func confined(_ finding: Finding) -> Finding {
-    guard let cluster = finding.cluster.flatMap({ clustersByName[$0] }) else { return finding }
+    guard let name = finding.cluster, let cluster = clustersByName[name] else { return finding }
 
     var result = finding
     result.fixes = []
     for var fix in finding.fixes {
       let bystanders = bystanders(of: fix, for: finding, in: cluster)
-      if !bystanders.isEmpty { fix.edits = overridingEdits(of: fix, in: cluster) }
-
-      if bystanders.isEmpty || !fix.edits.isEmpty {
+      if bystanders.isEmpty {
         result.fixes.append(fix)
-      } else if fix.title == finding.fixes.first?.title {
+        continue
+      }
+
+      // Editing the shared flag would change other clusters, so override it in this cluster's entry.
+      fix.edits = overridingEdits(of: fix, in: cluster)
+      let isPreferredFix = fix.title == finding.fixes.first?.title
+      if !fix.edits.isEmpty {
+        result.fixes.append(fix)
+      } else if isPreferredFix {
+        // No override is possible, so the user has to make the change.
         result.help = "\(fix.title), but only for \(cluster.name)"
         result.notes.append("these settings are shared with \(Words.few(bystanders.sorted()))")
       }
@@ -78,36 +95,59 @@ struct SharedFlagFixes {
     -> Set<String>
   {
     guard !fix.edits.isEmpty, let changes = fix.origin?.changes else { return [] }
-    let affected = Set(changes.flatMap { clusters(affectedBy: $0, in: cluster) })
-      .subtracting(clustersByEdits[fix.edits] ?? [])
-    guard cluster.inheritsFault(of: finding) else { return affected }
 
-    // A cluster that adds to an inherited fault gets another value in its own entry.
-    let overriding = ownFindings[finding.span, default: []].filter { $0.rule == finding.rule }
-    return affected.subtracting(overriding.compactMap(\.cluster))
+    let changedClusters = Set(changes.flatMap { clusters(affectedBy: $0, in: cluster) })
+    let clustersWithSameFix = clustersByEdits[fix.edits] ?? []
+    let bystanders = changedClusters.subtracting(clustersWithSameFix)
+    guard cluster.inheritsFault(of: finding) else { return bystanders }
+
+    // A cluster that adds to an inherited fault gets another value in its own entry, so the fix
+    // does not reach it.
+    let ownFindings = ownFindingsBySpan[finding.span, default: []]
+    let overridingClusters = ownFindings.filter { $0.rule == finding.rule }.compactMap(\.cluster)
+    return bystanders.subtracting(overridingClusters)
   }
 
-  /// Returns the names of the clusters that get a change to a flag where it is written.
+  /// Returns the names of the clusters that a change to one of `cluster`'s flags would reach, if the
+  /// flag is edited where it is written.
   private func clusters(affectedBy change: Change, in cluster: Cluster) -> Set<String> {
-    func users(of flag: Flag) -> Set<String> {
-      self.users[flag.nameSpan, default: []].union(self.users[flag.valueSpan] ?? [])
-    }
-
     switch change {
     case .addLeaseTimings, .changeBalancer, .replaceText: return []
-    case .removeFlag(let index, let name), .setFlag(let index, let name, _):
-      let set = cluster.flagSets[index]
-      if let flag = set.flag(name) { return users(of: flag) }
-
-      // A new flag reaches the clusters that use its neighbors or inherit its section, unless they set it.
-      let heirs = cluster.inherits(set.anchor) ? clustersByFile[set.anchor.file] ?? [] : []
-      return Set(set.flags.flatMap(users) + heirs.map(\.name)).filter { other in
-        let invocations = clustersByName[other]?.invocations(of: set.component) ?? []
-        return invocations.isEmpty || invocations.contains { $0.flag(name) == nil }
-      }
+    case .removeFlag(let flagSetIndex, let name), .setFlag(let flagSetIndex, let name, _):
+      let flagSet = cluster.flagSets[flagSetIndex]
+      if let existingFlag = flagSet.flag(name) { return clusters(using: existingFlag) }
+      return clusters(reachedByNewFlag: name, in: flagSet, of: cluster)
     }
   }
 
+  /// Returns the names of the clusters that take a flag's name or value from the same location.
+  private func clusters(using flag: Flag) -> Set<String> {
+    let usersOfName = clustersByFlagSpan[flag.nameSpan] ?? []
+    let usersOfValue = clustersByFlagSpan[flag.valueSpan] ?? []
+    return usersOfName.union(usersOfValue)
+  }
+
+  /// Returns the names of the clusters that would get a flag if it were added to one of `cluster`'s
+  /// flag sets.
+  private func clusters(reachedByNewFlag flagName: String, in flagSet: FlagSet, of cluster: Cluster)
+    -> Set<String>
+  {
+    // A new flag reaches the clusters that use its neighbors or inherit its section.
+    var reached = flagSet.flags.flatMap(clusters(using:))
+    if cluster.inherits(flagSet.anchor) {
+      let inheritingClusters = clustersByFile[flagSet.anchor.file] ?? []
+      reached += inheritingClusters.map(\.name)
+    }
+
+    // A cluster that sets the flag on every instance of the component keeps its own value.
+    return Set(reached).filter { clusterName in
+      let invocations = clustersByName[clusterName]?.invocations(of: flagSet.component) ?? []
+      return invocations.isEmpty || invocations.contains { $0.flag(flagName) == nil }
+    }
+  }
+
+  /// Returns the edits that make a fix in the cluster's own entry of a shared spec, or none if that
+  /// is not possible.
   private func overridingEdits(of fix: Finding.FixEdits, in cluster: Cluster) -> [TextEdit] {
     // An override can give a flag another value, but cannot remove it.
     guard let origin = fix.origin, origin.changes.allSatisfy(\.setsFlag),
@@ -131,11 +171,15 @@ extension Change {
 extension Cluster {
   /// Returns whether a fact is in the file that describes the cluster, but outside the cluster's own entry.
   fileprivate func inherits(_ fact: Span) -> Bool {
-    spec(stating: fact).map { !$0.anchor.contains(fact) } ?? false
+    guard let ownEntry = spec(stating: fact)?.anchor else { return false }
+    return !ownEntry.contains(fact)
   }
 
+  /// Returns whether all locations of a finding are inherited, so that the cluster's own entry has no
+  /// part in the fault.
   fileprivate func inheritsFault(of finding: Finding) -> Bool {
-    ([finding.span] + finding.related.map(\.span)).allSatisfy(inherits)
+    let locations = [finding.span] + finding.related.map(\.span)
+    return locations.allSatisfy(inherits)
   }
 }
 

@@ -11,15 +11,17 @@ package enum TableReporter {
     of reading: Reading, jobs: Int? = nil, advises: Bool = true
   ) -> TableReport {
     let clusters = reading.describedClusters
-    let isMany = clusters.count >= 2 * Parallel.minItemsPerThread
-    let rules = reading.ruleChecks(for: clusters)
-    let answered = Parallel.map(count: clusters.count, jobs: jobs) { index in
-      let assessment = Assessment(clusters[index], rules: rules[index])
-      if isMany { assessment.precomputeTables(advises: advises) }
-      return Answered(assessment: assessment)
+    // An assessment computes its results on demand, so doing that early pays only on several threads.
+    let usesSeveralThreads = clusters.count >= 2 * Parallel.minItemsPerThread
+    let ruleChecks = reading.ruleChecks(for: clusters)
+
+    let boxes = Parallel.map(count: clusters.count, jobs: jobs) { index in
+      let assessment = Assessment(clusters[index], rules: ruleChecks[index])
+      if usesSeveralThreads { assessment.precomputeTables(advises: advises) }
+      return AssessmentBox(assessment: assessment)
     }
     return TableReport(
-      clusters: answered.map(\.assessment), files: reading.files, version: HaplanVersion.text)
+      clusters: boxes.map(\.assessment), files: reading.files, version: HaplanVersion.text)
   }
 
   /// Compares designs, and evaluates the requirements of each for all of them. The designs must have been
@@ -29,21 +31,32 @@ package enum TableReporter {
   ) -> DesignComparison {
     let designs = reports.flatMap(\.table.clusters)
     return DesignComparison(reports, premises: premises) { design in
-      var evaluated = Set(RequirementResult.all(of: design).map(\.id))
-      return designs.compactMap { other in
-        let stated = RequirementResult.all(of: other).map(\.id)
-        if evaluated.isSuperset(of: stated) { return nil }
-
-        evaluated.formUnion(stated)
-        return other.cluster.stated.requirements.map {
-          Assessment(design.cluster.requiringOnly($0))
-        }
-      }
+      assessments(of: design, againstRequirementsOf: designs)
     }
   }
 
+  /// Assesses a design once for each other design that adds a requirement, with only that design's
+  /// requirements.
+  private static func assessments(of design: Assessment, againstRequirementsOf others: [Assessment])
+    -> [Assessment]
+  {
+    var evaluatedIDs = Set(RequirementResult.all(of: design).map(\.id))
+    var assessments: [Assessment] = []
+    for other in others {
+      let requirementIDs = RequirementResult.all(of: other).map(\.id)
+      // This also skips the design itself.
+      if evaluatedIDs.isSuperset(of: requirementIDs) { continue }
+
+      evaluatedIDs.formUnion(requirementIDs)
+      if let requirements = other.cluster.stated.requirements {
+        assessments.append(Assessment(design.cluster.requiringOnly(requirements)))
+      }
+    }
+    return assessments
+  }
+
   /// A box that passes an assessment from its worker thread to the main thread.
-  private struct Answered: @unchecked Sendable {
+  private struct AssessmentBox: @unchecked Sendable {
     let assessment: Assessment
   }
 }
