@@ -8,7 +8,8 @@ import Testing
   /// Returns the table without the parts that a conversion may change: source locations, current
   /// outages, and notes on unknowns (a spec states facts that were guesses before).
   private func table(
-    _ words: [String], text: String = "", cwd: URL = Haplan.root, hasHeadline: Bool = true
+    _ words: [String], text: String = "", cwd: URL = Haplan.root, hasHeadline: Bool = true,
+    hasTakeovers: Bool = true
   ) throws -> String {
     let result = try Haplan.run(["table", "-o", "json"] + words, text: text, cwd: cwd)
     var root = try result.json()
@@ -20,6 +21,7 @@ import Testing
       // A spec has no health checks or VIP timings, and `convert` says that it drops them.
       cluster["timings"] = (cluster["timings"] as? [String: Any])?.filter {
         !["clientReconnect", "balancerEjection", "vipFailover"].contains($0.key)
+          && (hasTakeovers || !$0.key.hasSuffix("Takeover"))
       }
       cluster["summary"] = hasHeadline ? (cluster["summary"] as? [String: Any])?["headline"] : nil
       return cluster
@@ -39,9 +41,12 @@ import Testing
     // The headline of a broken cluster says what is down, which a spec does not record. Its tolerances
     // are still compared.
     let isIntact = !converted.stderr.contains("down right now")
+    // If etcd rejects its timings, a takeover assumes those of the installer, and a spec cannot name RKE.
+    let hasTakeovers = example.name != "rke-hosts"
     #expect(
-      try table([example.path], hasHeadline: isIntact)
-        == table(["-"], text: converted.stdout, hasHeadline: isIntact), "\(converted.stdout)")
+      try table([example.path], hasHeadline: isIntact, hasTakeovers: hasTakeovers)
+        == table(["-"], text: converted.stdout, hasHeadline: isIntact, hasTakeovers: hasTakeovers),
+      "\(converted.stdout)")
     let again = try Haplan.run(["convert", "-"], text: converted.stdout)
     #expect(again.stdout == converted.stdout)
     #expect(again.status == 0)
