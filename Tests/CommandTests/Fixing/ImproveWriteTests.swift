@@ -36,6 +36,19 @@ import Testing
     #expect(try Haplan.run(check, cwd: directory.url).status == 0)
   }
 
+  @Test func `the promotion of a learner is left to the user`() throws {
+    let members = "[{name: e1}, {name: e2}, {name: e3, learner: true}]"
+    try directory.write(
+      "c.yaml", "controlPlane: {count: 3}\netcd: {topology: external, members: \(members)}\n")
+    let result = try run("improve", "--write", "c.yaml")
+    let output = result.stderr.replacing(/\s+/, with: " ")
+
+    #expect(try result.status == 0 && !directory.read("c.yaml").contains("learner"), "\(result)")
+    #expect(output.contains("marked the etcd learner e3 as a voting member"), "\(output)")
+    #expect(output.contains(/Left for you: .* `etcdctl member promote ID`/), "\(output)")
+    #expect(!output.contains("promoted"), "\(output)")
+  }
+
   @Test func `it writes what --diff prints, once, and --fix does not`() throws {
     try directory.write("c.yaml", Self.twoNodes)
     _ = try run("check", "--fix", "--unsafe-fixes", "c.yaml")

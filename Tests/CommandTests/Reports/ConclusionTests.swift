@@ -26,16 +26,16 @@ import Testing
   @Test(arguments: [
     (
       "external",
-      "external needs 3 more machines, and survives the loss of 2 control-plane nodes instead of 1. Both survive any 1 machine."
+      "external needs 3 more machines, and survives the loss of 2 control-plane nodes instead of 1. Both survive the loss of any 1 machine."
     ),
     (
       "four",
-      "four needs 1 more machine, and survives the same machine failures. Both survive any 1 machine."
+      "Both survive the loss of any 1 machine, although four needs 1 more machine."
     ),
-    ("two", "stacked needs 1 more machine, and survives the loss of 1 machine instead of none."),
+    ("two", "stacked needs 1 more machine, and survives the loss of any 1 machine, which two does not."),
     (
       "broken",
-      "broken is down with its current config; run `haplan check` for the cause. stacked survives any 1 machine."
+      "broken is down with its current config; run `haplan check` for the cause. stacked survives the loss of any 1 machine."
     ),
   ])
   func `the conclusion comes first, in either order`(other: String, conclusion: String) throws {
@@ -50,14 +50,47 @@ import Testing
     #expect(!table.contains("of the etcd members"), "\(table)")
   }
 
-  @Test func `each row compares like with like, and a note explains the failover times`() throws {
+  @Test func `each row compares like with like, and a note gives the risk of a dead member`() throws {
     let table = try compare(["stacked", "external"], with: ["table"])
     #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
-    #expect(table.contains("| **etcd member** | **unknown** | **up to 40 s** |"), "\(table)")
-    #expect(table.contains("| API server | unknown | unknown |"), "\(table)")
+    #expect(table.contains("| etcd member (API errors) \\* | unknown | up to 40 s |"), "\(table)")
     #expect(!table.contains("outage after losing"))
-    #expect(table.contains("to leave a dead one"))
-    #expect(try !compare(["stacked", "four"], with: ["table"]).contains("dead one"))
+    #expect(table.contains("may restart the controller manager and the scheduler (external)"))
+    #expect(try !compare(["stacked", "four"], with: ["table"]).contains("may restart"))
+  }
+
+  @Test func `a row that is unknown for every design is only named in a note`() throws {
+    for format in ["text", "markdown", "html"] {
+      let table = try compare(["stacked", "external"], with: ["table", "-o", format])
+      #expect(table.ranges(of: "unknown").count == 1, "\(table)")
+      #expect(table.contains("Unknown for every design: API server and load balancer failover."))
+    }
+
+    let json = try compare(["stacked", "external"], with: ["table", "-o", "json"])
+    #expect(json.contains("failover/api-server") && json.contains("smallestOutage"))
+    let csv = try compare(["stacked", "external"], with: ["table", "-o", "csv"])
+    #expect(csv.contains("Failover,API server,unknown,unknown,false"), "\(csv)")
+  }
+
+  @Test func `only the group headings are bold`() throws {
+    let table = try compare(["stacked", "external"], with: ["table"])
+    #expect(table.matches(of: /\*\*(.*?)\*\*/).map(\.1) == ["Size", "Can lose", "Failover"])
+    #expect(table.contains("| machines \\* | 5 | 8 |"), "\(table)")
+    #expect(table.contains("| etcd members | 1 | 1 |"), "\(table)")
+  }
+
+  @Test func `of two designs of one size, the stronger is the subject`() throws {
+    let directory = try TemporaryDirectory(files: [
+      "two.yaml": "masters: {zones: {a: 2, b: 1}}\netcd: stacked\n",
+      "three.yaml": "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n",
+    ])
+    for paths in ["two.yaml three.yaml", "three.yaml two.yaml"] {
+      let table = try directory.haplan("table --compare \(paths)").stdout
+      #expect(
+        table.hasPrefix(
+          "With the same number of machines, three survives the loss of any 1 zone, which two does not."
+        ), "\(table)")
+    }
   }
 
   @Test func `the config of the load balancers settles the time for a stacked member`() throws {
@@ -68,21 +101,21 @@ import Testing
           + "--emit kubeadm,haproxy,keepalived --output-dir \(topology)")
     }
     let table = try directory.haplan("table --compare stacked external").stdout
-    #expect(table.contains(/etcd member\** \| \**up to \d+ s\** \| \**up to 40 s/), "\(table)")
-    #expect(!table.contains(/etcd member\** \| \**up to 2 s/), "\(table)")
+    #expect(table.contains(/etcd member [^|]*\| up to \d+ s \| up to 40 s/), "\(table)")
+    #expect(!table.contains(/etcd member [^|]*\| up to 2 s/), "\(table)")
   }
 
   @Test(arguments: [
     (
       ["four", "stacked", "external"],
-      "stacked is the smallest design that survives the loss of any 1 machine. All survive any 1 machine."
+      "All survive the loss of any 1 machine, and stacked is the smallest."
     ),
     (
       ["two", "broken", "four", "external"],
       "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure."
     ),
   ])
-  func `more than two designs open with two sentences`(names: [String], conclusion: String) throws {
+  func `more than two designs open with at most two sentences`(names: [String], conclusion: String) throws {
     #expect(try compare(names, with: ["table"]).prefix { $0 != "\n" } == conclusion)
   }
 
@@ -95,7 +128,7 @@ import Testing
     let report = try directory.haplan("table --compare -o json vip.yaml nlb.yaml bare.yaml").json()
     let notes = try #require(report["notes"] as? [String]).joined()
 
-    #expect(report["conclusion"] as? String == "All survive any 1 machine or any 1 zone.")
+    #expect(report["conclusion"] as? String == "All survive the loss of any 1 machine or any 1 zone.")
     #expect(notes.contains("the managed load balancer stays up (nlb)"), "\(notes)")
     #expect(notes.contains("layer 2 network") && notes.contains("(bare)"), "\(notes)")
   }

@@ -101,6 +101,18 @@ import Testing
       result.status == 2 && result.stdout.isEmpty && result.stderr.contains(reason), "\(result)")
   }
 
+  @Test(
+    arguments: ["3", "3,5", "1,3,5,7,9"],
+    ["", "--zones a,b,c --survive '1 zone' --assume machine=0.004"])
+  func `the notes are shorter than the table`(members: String, options: String) throws {
+    let page = try directory.haplan("table --members \(members) \(options)").stdout
+    func wordCount(inLinesStartingWith start: String) -> Int {
+      page.split(separator: "\n").filter { $0.hasPrefix(start) }.joined(separator: " ")
+        .matches(of: /\w\S*/).count
+    }
+    #expect(wordCount(inLinesStartingWith: "- ") < wordCount(inLinesStartingWith: "|"), "\(page)")
+  }
+
   @Test func `twelve designs fit 80 columns`() throws {
     let words = ["table", "-o", "text", "--members", "1,2,3,4,5,6"]
     let text = try Haplan.run(words, env: ["COLUMNS": "80"], cwd: directory.url).stdout
@@ -117,13 +129,27 @@ import Testing
     ),
     (
       "--members 3,5,7 --topology stacked --survive 2",
-      "stacked-5 is the smallest design that meets the requirement. "
-        + "stacked-3 does not meet the requirement \"survive 2 machines\"."
+      "stacked-5 is the smallest design that meets the requirement \"survive 2 machines\". "
+        + "All survive the loss of any 1 machine."
     ),
     (
       "--members 3,4 --zones 2 --survive 2",
       "stacked-3 is the smallest design that survives the loss of any 1 machine. "
-        + "None survives every zone outage; none meets the requirement \"survive 2 machines\"."
+        + "None meets the requirement \"survive 2 machines\"; none survives every zone outage."
+    ),
+    (
+      "--members 3,5",
+      "All survive the loss of any 1 machine, and stacked-3 is the smallest. "
+        + "stacked-5 is the smallest design that survives the loss of any 2 machines."
+    ),
+    (
+      "--members 3,5 --topology stacked",
+      "stacked-5 needs 2 more machines, and survives the loss of 2 machines instead of 1."
+    ),
+    (
+      "--members 1,3,4 --topology stacked --zones 3 --survive '1 zone'",
+      "stacked-3 is the smallest design that meets the requirement \"survive 1 zone\". "
+        + "stacked-1 has a single point of failure; stacked-4 does not survive every zone outage."
     ),
   ])
   func `the opening has the smallest designs and the faults`(options: String, opening: String)

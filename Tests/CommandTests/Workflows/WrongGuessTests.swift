@@ -73,6 +73,30 @@ import Testing
     #expect(!error.contains("nexpected argument"), "\(error)")
   }
 
+  @Test(arguments: [
+    "check", "improve", "diff a b", "table --members 3,5", "report", "what-if --fail m1", "plan",
+    "migrate a b", "status", "can-drain m1", "diagram", "convert", "inputs", "init", "explain quorum",
+    "rules", "schema", "config show",
+  ])
+  func `an unknown option is reported before its value`(command: String) throws {
+    let error = try directory.haplan("\(command) --xyzzy 2").stderr
+    #expect(error.hasPrefix("haplan: Unknown option '--xyzzy'.\n"), "\(error)")
+  }
+
+  @Test(arguments: ["table --masters 2", "table --topology external --masters=2"])
+  func `masters are control-plane nodes`(guess: String) throws {
+    #expect(try directory.haplan(guess).stderr.contains("Did you mean '--control-planes'?"))
+  }
+
+  @Test func `machines without --fail get no result`() throws {
+    try directory.write("c.yaml", "masters: [m1, m2, m3]\netcd: stacked\n")
+    let result = try directory.haplan("what-if c.yaml m1 m2")
+    #expect(result.status == 2 && result.stdout.isEmpty, "\(result)")
+    #expect(result.stderr.contains("pass --fail m1,m2"), "\(result)")
+
+    #expect(try directory.haplan("what-if c.yaml typo.yaml").stderr.contains("cannot be opened"))
+  }
+
   @Test(arguments: [("--survve 2", true), ("--lease 10s", false)])
   func `only a typo gets another option's name`(guess: String, isTypo: Bool) throws {
     #expect(try directory.haplan("plan \(guess)").stderr.contains("Did you mean") == isTypo)
