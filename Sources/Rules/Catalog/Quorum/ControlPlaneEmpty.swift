@@ -16,6 +16,7 @@ struct ControlPlaneEmpty: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
+    // `controlPlaneStatedAt` is `nil` if the node count is unknown, which is not the same as zero.
     guard let place = view.cluster.controlPlaneStatedAt, view.cluster.controlPlaneNodes.isEmpty
     else { return [] }
     var violation = Violation("the control plane has no nodes, so no API server runs", at: place)

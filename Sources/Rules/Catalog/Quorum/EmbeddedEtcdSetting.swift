@@ -35,9 +35,11 @@ struct EmbeddedEtcdSetting: Rule {
     ])
 
   private static let noteGrade = Grade(lab: .note, standard: .note, prod: .note)
+  /// The maximum number of other servers that a finding points to.
+  private static let maxRelatedServers = 4
 
   /// Reports each risky server setting once, at the first server that has it. The config reader has
-  /// already recorded these settings as marks.
+  /// already found these settings, and recorded the kind and location of each in `view.marks`.
   func violations(in view: ClusterView) -> [Violation] {
     var settings: [ServerSetting] = []
     var spansBySetting: [ServerSetting: [Span]] = [:]
@@ -85,7 +87,9 @@ struct EmbeddedEtcdSetting: Rule {
     }
 
     let laterSpans = spans.dropFirst()
-    violation.related = laterSpans.prefix(4).map { .init("also set here", at: $0) }
+    violation.related = laterSpans.prefix(Self.maxRelatedServers).map {
+      .init("also set here", at: $0)
+    }
     return violation
   }
 
@@ -100,7 +104,9 @@ struct EmbeddedEtcdSetting: Rule {
       at: span)
     violation.grade = Self.driftGrade
     violation.help = "add servicelb to `disable` on all servers, or on none"
-    violation.related = enabledSpans.prefix(4).map { .init("enabled on this server", at: $0) }
+    violation.related = enabledSpans.prefix(Self.maxRelatedServers).map {
+      .init("enabled on this server", at: $0)
+    }
     return violation
   }
 }

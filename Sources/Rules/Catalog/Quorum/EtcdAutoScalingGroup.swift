@@ -27,7 +27,8 @@ struct EtcdAutoScalingGroup: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.machineGroups.compactMap { group in
-      // Only a kOps instance group has a minimum and a maximum size.
+      // kOps runs etcd on its control-plane instance groups. No other installer's groups have a
+      // minimum or maximum size, so the message can name kOps.
       guard group.role == .controlPlane, let size = sizeAboveOne(of: group) else { return nil }
 
       var violation = Violation(

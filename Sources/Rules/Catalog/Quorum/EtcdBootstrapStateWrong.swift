@@ -64,6 +64,7 @@ struct EtcdBootstrapStateWrong: Rule {
     violation.label = "expected `new` or `existing`"
     violation.help = "use `new` to bootstrap a cluster, or `existing` to join a running one"
     violation.failingInvocations = [invocation]
+    // With the flag as a subject, this finding supersedes that of flag-value-invalid.
     violation.additionalSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
 
     // A value such as `New` is valid except for its case or whitespace.

@@ -34,12 +34,14 @@ struct EtcdDuplicateMemberName: Rule {
   }
 
   /// Reports each member that repeats an earlier member's name, or that has the default name.
+  /// The default name is harmless in a single-member cluster, where nothing can collide with it.
   private func violations(of etcd: EtcdCluster) -> [Violation] {
     // An endpoint list does not give the members' real names.
     if case .namedByEndpoints = etcd.membership { return [] }
 
     var violations: [Violation] = []
     var membersByName: [String: Member] = [:]
+    // If the input states no name, haplan generates one, which etcd never sees.
     for member in etcd.members where member.isNameStated {
       if let earlier = membersByName[member.name] {
         violations.append(duplicateNameViolation(of: member, sharedWith: earlier, in: etcd))
@@ -67,6 +69,7 @@ struct EtcdDuplicateMemberName: Rule {
       violation.help =
         "if the machine was replaced, remove the old member (\(earlierID) or \(laterID)) with "
         + "`etcdctl member remove`; it still counts toward quorum"
+      // The old member also explains an even member count, so this supersedes that finding.
       violation.subject = etcd.subject
     }
     return violation

@@ -73,7 +73,8 @@ struct EtcdDuplicatePeerURL: Rule {
     /// The normalized address and port, which are equal for listeners that conflict.
     var endpointKey: String { HostName.endpointKey(url.value) }
 
-    /// Returns a member's listeners, except those on loopback or in flags that machines share.
+    /// Returns a member's listeners whose address can belong to one particular machine. That
+    /// excludes loopback, which every machine has, and flags that apply to all machines.
     static func all(of invocation: Invocation, _ view: ClusterView) -> [Listener] {
       guard let machine = invocation.machine else { return [] }
 
@@ -117,7 +118,8 @@ struct EtcdDuplicatePeerURL: Rule {
   /// port for both clients and peers.
   private func listenerViolations(in view: ClusterView) -> [Violation] {
     // If the cluster's live state is known, it takes precedence over what the flags suggest.
-    guard view.cluster.stated.outages == nil else { return [] }
+    let hasLiveState = view.cluster.stated.outages != nil
+    guard !hasLiveState else { return [] }
 
     let listeners = view.cluster.invocations(of: .etcd).flatMap { Listener.all(of: $0, view) }
     let listenersByEndpoint = Dictionary(grouping: listeners, by: \.endpointKey)
@@ -149,7 +151,8 @@ struct EtcdDuplicatePeerURL: Rule {
 
   /// Reports a listener on the IP address of `owner`, which is on another machine.
   private func foreignAddressViolation(of listener: Listener, owner: Listener) -> Violation? {
-    // Every machine can listen on a wildcard address such as 0.0.0.0.
+    // Only a specific IP address belongs to one machine. A hostname can resolve differently on each
+    // machine, and every machine can listen on a wildcard address such as 0.0.0.0.
     guard let address = IPAddress.parse(owner.url.value.host), !address.isUnspecified else {
       return nil
     }
@@ -204,6 +207,8 @@ struct EtcdDuplicatePeerURL: Rule {
     let isIPAddress = IPAddress.parse(url.value.host) != nil
     guard isIPAddress, !url.value.isLoopback else { return nil }
 
+    // A member without peers forms its own cluster, where its identity collides with no other.
+    // Commas separate the entries of --initial-cluster.
     let initialCluster = invocation.flag(InitialCluster.flag)?.flag.text ?? ""
     let hasPeers = initialCluster.hasSubstring(",")
     guard hasPeers else { return nil }
@@ -212,6 +217,7 @@ struct EtcdDuplicatePeerURL: Rule {
   }
 
   /// Returns the one of several equal identities that the others were most likely copied from.
+  /// That is the one whose member name or peer URL fits its own machine, or else the first.
   private func original(among identities: [Identity], in cluster: Cluster) -> Identity {
     func matchesMachineName(_ identity: Identity) -> Bool {
       identity.machine == identity.name || identity.machine == identity.url.value.host
@@ -244,7 +250,8 @@ struct EtcdDuplicatePeerURL: Rule {
     -> Violation?
   {
     let owner = original(among: identities, in: cluster)
-    // A copy is on another machine, and has its own occurrence of the URL in the input.
+    // A copy is on another machine. A URL that is written once for both machines does not show
+    // which of them is wrong.
     let copies = identities.filter { identity in
       identity.machine != owner.machine && identity.url.span != owner.url.span
     }
@@ -276,6 +283,7 @@ struct EtcdDuplicatePeerURL: Rule {
     var violations: [Violation] = []
     var ownersByURL: [String: (member: Member, span: Span)] = [:]
     for member in etcd.members {
+      // A malformed URL has no address to compare.
       for url in member.peerURLs where EndpointURL.parse(url.value) != nil {
         let normalizedURL = HostName.urlKey(url.value)
         // The first member with a URL owns it, and may repeat it without a conflict.
@@ -289,6 +297,7 @@ struct EtcdDuplicatePeerURL: Rule {
           of: etcd.title, at: url.span)
         violation.related = [.init("peer URL of \(owner.member.name)", at: owner.span)]
         violation.help = "use \(member.name)'s own address in its peer URL"
+        // etcd-initial-cluster-mismatch supersedes this finding if it reports the same URL.
         violation.subject = normalizedURL
         violations.append(violation)
       }

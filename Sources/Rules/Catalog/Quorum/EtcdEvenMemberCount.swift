@@ -31,9 +31,11 @@ struct EtcdEvenMemberCount: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.checkEachEtcdCluster { etcd in
+      // This is true only for 4 or more voting members. etcd-two-members reports 2.
       guard etcd.hasEvenMemberCount else { return [] }
 
       let count = etcd.voters.count
+      // An odd number of members, 2n + 1, has a quorum of n + 1 and so tolerates n failures.
       let toleranceWithOneMore = count / 2
       var violation = Violation(
         "\(count) \(etcd.memberNoun)s\(etcd.countSourcePhrase) tolerate only "
@@ -47,7 +49,8 @@ struct EtcdEvenMemberCount: Rule {
           + "or scale down to \(count - 1)")
 
       // OpenShift supports 4 control-plane nodes by design, so the finding is only advice there.
-      if !view.cluster.needsOddMemberCount(etcd) {
+      let isFourMemberOpenShift = !view.cluster.needsOddMemberCount(etcd)
+      if isFourMemberOpenShift {
         violation.grade = Self.openShiftGrade
       }
       return [violation]

@@ -2,6 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdInitialClusterMismatch: Rule {
+  /// The rule's only warning grade, for any fault that is not certain to stop a member.
   private static let joiningMemberGrade = Grade.alwaysWarning.only(
     "a member that joins or may have data, after which it ignores the list")
 
@@ -69,7 +70,9 @@ struct EtcdInitialClusterMismatch: Rule {
     "--initial-cluster=" + members.map { "e\($0)=http://10.0.0.\($0):2380" }.joined(separator: ",")
   }
 
+  /// Reports the first fault in each member's own flags, then compares the other members' lists.
   func violations(in view: ClusterView) -> [Violation] {
+    // Flags that are not tied to a machine do not describe one particular member.
     let machineInvocations = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
     let configuredMembers = machineInvocations.compactMap { ConfiguredMember($0, view) }
 
@@ -100,15 +103,19 @@ struct EtcdInitialClusterMismatch: Rule {
       ?? omittedMembersViolation(member, view)
     guard var violation = firstFault else { return nil }
 
+    // The subject, such as "etcd on m1", lets etcd-peer-url-client-port supersede this finding.
     violation.subject = ElectingComponent.subject(of: member.invocation)
+
     // Only an error, which is the default grade, supersedes other rules' findings on the list.
-    if violation.grade == nil {
+    let isError = violation.grade == nil
+    if isError {
       violation.additionalSubjects += [member.subject, InitialClusterComparison.subject]
     }
     return violation
   }
 
-  /// Returns a violation for a fault that etcd detects when a member starts without data.
+  /// Returns a violation for a fault that etcd detects when a member starts without data. It is an
+  /// error, unless the member has already started or `joiningConsequence` applies.
   ///
   /// - Parameters:
   ///   - messageStart: The message without its consequence, such as "the name is wrong, so etcd".
@@ -152,10 +159,12 @@ struct EtcdInitialClusterMismatch: Rule {
     var violation = startupViolation(
       "member name \(name) is not in --initial-cluster (\(names)), so etcd", of: configured,
       at: configured.name.span ?? configured.list.span)
+    // Without a --name flag, the violation already points at the list.
     if configured.name.isStated {
       violation.related = [.init("--initial-cluster set here", at: configured.list.span)]
     }
     violation.help = "set --name to a name in --initial-cluster, or add \(name) to that list"
+    // With the cluster as a subject, this finding supersedes that of etcd-two-members.
     violation.additionalSubjects = [view.cluster.etcd.subject]
     return violation
   }
@@ -178,13 +187,17 @@ struct EtcdInitialClusterMismatch: Rule {
       of: configured.title, at: copied.span)
     violation.related = copied.urls.dropFirst().map { .init("same name used here", at: $0.span) }
     violation.help = "give each member a unique name in --initial-cluster"
+    // etcd reads a repeated name as one member with several peer URLs, so the list itself is valid.
+    // The finding is therefore a warning, even for a member that bootstraps a new cluster.
     violation.grade = Self.joiningMemberGrade
+    // The merged members count as one, so this finding supersedes that of etcd-two-members.
     violation.additionalSubjects = [view.cluster.etcd.subject]
     return violation
   }
 
   /// Reports an advertised peer URL that differs from the member's entry. Only IP addresses are
-  /// compared, because a hostname could resolve to either.
+  /// compared, because a hostname may resolve to the other URL's address. If the advertised URLs
+  /// are those of an entry that no other member uses, reports the member's --name instead.
   private func peerURLMismatchViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
@@ -203,6 +216,7 @@ struct EtcdInitialClusterMismatch: Rule {
       of: configured, at: flag.valueSpan, ifJoining: "cannot join or be reached")
     violation.related = entry.urls.map { .init("peer URL of \(entry.name.value)", at: $0.span) }
     violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
+    // With the URLs as subjects, this finding supersedes those of etcd-duplicate-peer-url.
     violation.additionalSubjects = entry.urls.map { HostName.urlKey($0.value) }
 
     // If another entry has the advertised URLs, either the name or the URLs were copied.
@@ -221,6 +235,7 @@ struct EtcdInitialClusterMismatch: Rule {
     // Otherwise the name is correct, and the advertised URLs must change.
     let urls = entry.urls.map(\.value).joined(separator: ",")
     violation.help = "set --\(flag.name) to \(urls); the current URL belongs to \(urlOwner)"
+    // Editing a shared flag would change the other members' URLs too.
     if !view.isShared(flagSet: flagSet) {
       violation.setFix(
         "set --\(flag.name) to \(urls)", safety: .safe,
@@ -248,7 +263,8 @@ struct EtcdInitialClusterMismatch: Rule {
       of: configured, at: nameFlag.flag.valueSpan, ifJoining: "cannot join")
     violation.help = "set --name to \(correctName)"
 
-    // Editing a shared flag would rename the other members too.
+    // A member that joins may already be registered under its current name, and editing a shared
+    // flag would rename the other members too.
     if configured.bootstrapsNewCluster, !view.isShared(flagSet: nameFlag.flagSet) {
       violation.setFix(
         "set --name to \(correctName)", safety: .safe,
@@ -261,6 +277,7 @@ struct EtcdInitialClusterMismatch: Rule {
   private func omittedMembersViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
+    // Only a member that joins is compared with an existing cluster.
     guard !configured.bootstrapsNewCluster, let ownEntry = configured.ownEntry else { return nil }
 
     // Only the member list of a running cluster has IDs, and shows which members have started.
@@ -316,6 +333,7 @@ struct EtcdInitialClusterMismatch: Rule {
         "\(peerNames) \(verb) a new etcd cluster, but \(loneName) lists only itself, so it rejects "
           + "\(pronoun) with a cluster ID mismatch",
         at: firstPeer.state.span ?? firstPeer.list.span)
+      // The peers may have data that the input does not show, so this is only a warning.
       violation.grade = Self.joiningMemberGrade
       violation.related = [.init("the list of \(loneName)", at: loneMember.list.span)]
       violation.notes = ["a member that already has data is not affected"]

@@ -58,6 +58,7 @@ struct EtcdLearnerCounted: Rule {
     let promotedQuorum = EtcdCluster.quorum(of: etcd.members.count)
     let promotedTolerance = etcd.members.count(where: \.canVote) - promotedQuorum
     let voterCount = etcd.voters.count
+    // A second voting member adds no tolerance, but its promotion lets the third member join.
     guard promotedTolerance > etcd.tolerance || voterCount == 1 else { return nil }
 
     let message =
@@ -70,6 +71,7 @@ struct EtcdLearnerCounted: Rule {
     var violation = Violation(message, of: etcd.title, at: learner.span)
     violation.label = "learners do not vote"
     violation.subject = etcd.subject
+    // With one voting member, the finding is about the blocked join rather than lost tolerance.
     if etcd.tolerance == 0, voterCount > 1 { violation.grade = Self.noToleranceGrade }
 
     let promoteCommand = "etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))"

@@ -43,6 +43,7 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
   /// events.
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    // Only clusters whose number of members is known (`isComplete`) can be compared.
     guard cluster.etcd.isComplete else { return [] }
 
     let isKops = cluster.formats.contains(.kops)
@@ -66,8 +67,9 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
     }
 
     // Since Kubernetes 1.34, an API server is ready only while all its etcd clusters are up.
+    let readinessNeedsAllClusters = view.cluster.needsOverrides
     let effect =
-      view.cluster.needsOverrides
+      readinessNeedsAllClusters
       ? "the API servers are only as fault tolerant as the weaker etcd cluster"
       : "\(view.writes(of: other)) survive different failures than other writes"
     let mainSize = Words.counted(main.voters.count, main.memberNoun)

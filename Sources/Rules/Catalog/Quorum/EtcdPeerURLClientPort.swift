@@ -28,6 +28,7 @@ struct EtcdPeerURLClientPort: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
       var violation = firstViolation(of: invocation, view)
+      // The subject, such as "etcd on m1", lets this supersede etcd-initial-cluster-mismatch.
       violation?.subject = ElectingComponent.subject(of: invocation)
       return violation
     }
@@ -52,6 +53,8 @@ struct EtcdPeerURLClientPort: Rule {
     let client: [Int]
     let peer: [Int]
 
+    /// Returns whether `port` cannot take peer traffic. A port in both lists can serve clients and
+    /// peers on different addresses, and a port in neither may be forwarded.
     func isOnlyForClients(_ port: Int) -> Bool {
       client.contains(port) && !peer.contains(port)
     }
@@ -62,6 +65,7 @@ struct EtcdPeerURLClientPort: Rule {
     _ advertisedURLs: [Located<EndpointURL>], ports: ListenPorts
   ) -> Violation? {
     let wrongURL = advertisedURLs.first { ports.isOnlyForClients($0.value.port) }
+    // Without --listen-peer-urls, the input does not show which port to advertise instead.
     guard let wrongURL, let peerPort = ports.peer.first else { return nil }
 
     var violation = Violation(
@@ -94,13 +98,15 @@ struct EtcdPeerURLClientPort: Rule {
     return violation
   }
 
-  /// Reports the URLs in --initial-cluster that have a client port, except those on loopback.
+  /// Reports the URLs in --initial-cluster that have one of this member's client ports. Loopback
+  /// URLs are skipped, because they indicate a test cluster with all members on one machine.
   private func listedClientPortViolation(_ listedURLs: [Located<EndpointURL>], ports: ListenPorts)
     -> Violation?
   {
     let wrongURLs = listedURLs.filter { url in
       ports.isOnlyForClients(url.value.port) && !url.value.isLoopback
     }
+    // Without --listen-peer-urls, the input does not show which port to list instead.
     guard let firstURL = wrongURLs.first, let peerPort = ports.peer.first else { return nil }
 
     var violation = Violation(
@@ -116,7 +122,9 @@ struct EtcdPeerURLClientPort: Rule {
     url.value.isLoopback || IPAddress.parse(url.value.host)?.isUnspecified == true
   }
 
-  /// Returns the peer URLs in --initial-cluster.
+  /// Returns the peer URLs of all members, as this member's --initial-cluster lists them, and skips
+  /// malformed URLs. The result is empty if the flag is unset, or its value is unknown or
+  /// malformed.
   private func initialClusterURLs(_ invocation: Invocation, _ view: ClusterView)
     -> [Located<EndpointURL>]
   {

@@ -37,6 +37,7 @@ struct EtcdSingleMember: Rule {
   /// Reports each etcd cluster with one voting member. Clusters on the same machine as the first
   /// one fail together with it, so they share its finding.
   func violations(in view: ClusterView) -> [Violation] {
+    // Unless its size is known (`isComplete`), a cluster may have members that the input omits.
     let singleMemberClusters = view.cluster.etcdClusters.filter {
       $0.isComplete && $0.voters.count == 1
     }
@@ -85,6 +86,7 @@ struct EtcdSingleMember: Rule {
       // Installers default to one machine, but a spec shows that the team intends to run just one.
       violation.grade = Self.inSpecGrade
     }
+    // The basis records whether the member count was stated, or only inferred from the input.
     violation.basis = etcd.basis
     violation.subject = etcd.subject
     return violation

@@ -45,12 +45,15 @@ struct EtcdStaleMember: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
+    // A stale member shows up only in an explicit member list, not in an inferred one.
     guard case .stated = etcd.membership else { return [] }
 
     // Only a running cluster's member list has IDs, or shows that a machine is gone.
     let isRunningCluster = etcd.members.contains { $0.id != nil || $0.isMachineGone }
     guard isRunningCluster else { return [] }
 
+    // `canVote` is false only if the member never started or its machine is gone, even for a
+    // learner.
     let staleMembers = etcd.members.filter { !$0.canVote }
     let staleVoterCount = staleMembers.count { !$0.isLearner }
 
@@ -86,6 +89,7 @@ struct EtcdStaleMember: Rule {
     let effect = member.isLearner ? "blocks new learners" : "still counts toward quorum"
     var violation = Violation("\(title)\(idSuffix) \(fault), and \(effect)", at: member.span)
 
+    // A learner does not count toward quorum, so a stale one costs no fault tolerance.
     if !member.isLearner {
       let voterCount = etcd.voters.count
       let runningVoterCount = voterCount - staleVoterCount
@@ -103,10 +107,11 @@ struct EtcdStaleMember: Rule {
       member.isStarted
       ? "if the machine is gone, remove the member with `\(removal)`"
       : "start the member, or remove it with `\(removal)`"
+    // The main cluster's subject lets this finding supersede those on its size and placement.
     violation.subject = "etcd"
 
-    // Other member lists lack this member. Sharing the subject of the findings that compare those
-    // lists avoids a second finding.
+    // If the machine is gone, the input's other member lists lack this member. Findings that
+    // compare the lists have the subject "etcd members", and this finding supersedes them.
     if member.isMachineGone { violation.additionalSubjects = ["etcd members"] }
     return violation
   }

@@ -6,6 +6,8 @@ struct ServersJoinNobody: Rule {
     "etcd members that each bootstrap alone")
   private static let wrongJoinAddressGrade = Grade.refused.only("a server has a wrong join address")
   private static let rke2JoinPort = 9345
+  /// The maximum number of other machines that a finding points to.
+  private static let maxRelatedMachines = 4
 
   static let about = RuleMetadata(
     name: "servers-join-nobody", category: .quorum,
@@ -88,6 +90,7 @@ struct ServersJoinNobody: Rule {
       return [violation]
     }
 
+    // These are the servers whose config keeps them out of the others' cluster.
     let servers = cluster.stated.separate
     var violations = repeatedBootstrapViolations(servers, cluster)
     violations += settingMismatchViolations(servers)
@@ -107,6 +110,7 @@ struct ServersJoinNobody: Rule {
   /// Reports etcd members that are all configured without peers.
   private func peerlessMemberViolations(_ members: [Invocation]) -> [Violation] {
     let starters = members.compactMap { member -> ClusterStarter? in
+      // The anchor is the location of the member's etcd command or config.
       guard let machine = member.machine, let anchor = member.anchor else { return nil }
       return ClusterStarter(machine: machine, span: anchor)
     }
@@ -140,6 +144,8 @@ struct ServersJoinNobody: Rule {
   private func missingJoinAddressViolation(_ server: SeparateServer, _ cluster: Cluster)
     -> Violation?
   {
+    // `.lacks` means that the server joins no other and has no option such as `cluster-init`.
+    // RKE2 uses the k3s config format too.
     guard case .lacks = server.start, cluster.formats.contains(.k3s),
       let joinTarget = nodeToJoin(from: server, in: cluster)
     else { return nil }
@@ -159,7 +165,8 @@ struct ServersJoinNobody: Rule {
 
   /// Returns another node that is in the cluster already, or else the one that starts it.
   private func nodeToJoin(from server: SeparateServer, in cluster: Cluster) -> Node? {
-    // A member ID or a node dump shows that the cluster already exists.
+    // A member ID or a node dump (`kubectl get nodes` output) shows that the cluster already
+    // exists.
     let hasNodeDump = cluster.formats.contains(.nodeDump)
     let existingMembers = cluster.etcd.members.filter { $0.id != nil || hasNodeDump }
     let memberNodes = existingMembers.compactMap(\.node).map { cluster.nodes[$0] }
@@ -167,6 +174,7 @@ struct ServersJoinNobody: Rule {
       return otherMemberNode
     }
 
+    // The founder is the other server that is configured to start the cluster, if there is one.
     return cluster.nodes.first { $0.name == server.founder }
   }
 
@@ -214,7 +222,9 @@ struct ServersJoinNobody: Rule {
     var violation = Violation(
       "\(machineNames) cannot join the cluster: \(keys) must match the first server", at: span)
     violation.notes = sharedDifferences.map { "\($0.text) on \(machineNames)" }
-    violation.related = otherSpans.prefix(4).map { .init("also differs", at: $0) }
+    violation.related = otherSpans.prefix(Self.maxRelatedMachines).map {
+      .init("also differs", at: $0)
+    }
     violation.help =
       "set the same \(Words.noun("value", for: sharedDifferences.count)) on all servers"
     return violation
@@ -236,7 +246,9 @@ struct ServersJoinNobody: Rule {
     let otherSpans = starters.map(\.span).filter { $0 != span }
 
     var violation = Violation("\(names) each start a separate cluster: \(reason)", at: span)
-    violation.related = otherSpans.prefix(4).map { .init("also starts a cluster", at: $0) }
+    violation.related = otherSpans.prefix(Self.maxRelatedMachines).map {
+      .init("also starts a cluster", at: $0)
+    }
     return violation
   }
 
@@ -244,6 +256,8 @@ struct ServersJoinNobody: Rule {
   private func joinFailureViolation(_ server: SeparateServer, _ cluster: Cluster) -> Violation? {
     switch server.start {
     case .startsNewCluster, .joins, .differs:
+      // `repeatedBootstrapViolations` reports servers that start a new cluster, and
+      // `settingMismatchViolations` those that differ. A server that joins has no fault.
       return nil
     case .lacks(let option, _):
       return missingOptionViolation(of: server, option: option, in: cluster)
