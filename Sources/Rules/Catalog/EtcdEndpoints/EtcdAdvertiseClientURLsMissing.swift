@@ -68,8 +68,9 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     violation.help = "use \(advertisedScheme):// in --listen-peer-urls"
 
     // One reachable end is enough for two members to communicate, so etcd is down only if every
-    // member has this fault. Live state takes precedence over what the flags suggest.
+    // member has this fault. A single member needs no peers.
     let noMembersCanCommunicate = members.count > 1 && mismatches.count == members.count
+    // If the input shows what is up and down right now, the flags are not used to infer an outage.
     let hasLiveState = view.cluster.stated.outages != nil
     if noMembersCanCommunicate, !hasLiveState {
       violation.failingInvocations = mismatches.map(\.invocation)
@@ -80,7 +81,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
   }
 
   /// Returns a mismatch if the member serves none of its advertised peer URLs, and the first one has
-  /// the wrong scheme.
+  /// the wrong scheme. Returns `nil` if the member's listen URLs are unknown.
   private func peerSchemeMismatch(of invocation: Invocation, in view: ClusterView)
     -> PeerSchemeMismatch?
   {
@@ -89,6 +90,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     }
 
     let advertisedURLs = view.urls(of: "initial-advertise-peer-urls", invocation)
+    // Peers need only one URL that works.
     let servesAnyURL = advertisedURLs.contains { listeners.answer(to: $0.value) == .served }
     guard !servesAnyURL, let firstURL = advertisedURLs.first,
       case .scheme(let servedScheme) = listeners.answer(to: firstURL.value)
@@ -112,7 +114,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     violation.related = unreachableURLs.dropFirst().map { .init("also here", at: $0.span) }
     violation.help = "add the address to --listen-peer-urls"
 
-    // If no member can be reached, etcd never elects a leader.
+    // If no member can be reached, etcd never elects a leader. A single member needs no peers.
     let noMembersCanCommunicate = members.count > 1 && unreachableURLs.count == members.count
     if noMembersCanCommunicate {
       violation.failingInvocations = members
@@ -122,7 +124,8 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     return [violation]
   }
 
-  /// Returns the first routable peer URL that the member advertises but does not listen on.
+  /// Returns the first routable peer URL that the member advertises but does not listen on, or
+  /// `nil` if there is none or the member's listen URLs are unknown.
   private func firstUnreachablePeerURL(of invocation: Invocation, in view: ClusterView)
     -> Located<EndpointURL>?
   {
@@ -130,11 +133,16 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
       return nil
     }
     return view.urls(of: "initial-advertise-peer-urls", invocation).first { url in
-      !url.value.isLoopback && listeners.answer(to: url.value) == .nobody
+      // etcd-peer-url-not-own and etcd-peer-url-client-port check loopback peer URLs.
+      guard !url.value.isLoopback else { return false }
+
+      let isNothingListening = listeners.answer(to: url.value) == .nobody
+      return isNothingListening
     }
   }
 
-  /// Finds client URLs that a member advertises but does not serve.
+  /// Finds client URLs that a member advertises but does not serve. Skips a member or a URL if the
+  /// input does not show what is served.
   private func unservedClientURLViolations(in view: ClusterView) -> [Violation] {
     let apiServers = view.serversWithStatedLists
     let urlsInUse = Set(apiServers.flatMap(\.servers.endpoints).compactMap(\.url))
@@ -173,14 +181,16 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
       var violation = Violation(
         "etcd advertises client URL \(urlText) but does not listen on it", at: url.span)
       violation.help = "add the address to --listen-client-urls"
+      // A URL that an API server uses keeps the rule's default grade, which is more severe.
       violation.grade = isInUse ? nil : Self.unservedURL
+      // Violations with the same cause are merged into one finding.
       violation.cause = "address"
       return violation
     }
 
     var violation = Violation(
       "etcd advertises client URL \(urlText) but serves \(servedScheme) on that port", at: url.span)
-    // Violations with the same cause are merged into one finding.
+    // Merge only the violations that get the same help.
     violation.cause = "\(isInUse) \(advertisedScheme) \(servedScheme)"
     if isInUse {
       violation.help = "use \(advertisedScheme):// in --listen-client-urls to match the API servers"
@@ -224,6 +234,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
 
     // An installer's config or a spec may list only some of the flags.
     let isCommandLine = invocation.layers.allSatisfy { cluster.flagSets[$0].isCommandLine }
-    return isCommandLine && invocation.incompletenessReason == nil
+    let areAllFlagsVisible = invocation.incompletenessReason == nil
+    return isCommandLine && areAllFlagsVisible
   }
 }

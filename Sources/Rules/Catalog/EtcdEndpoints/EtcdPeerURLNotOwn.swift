@@ -59,7 +59,8 @@ struct EtcdPeerURLNotOwn: Rule {
   private func sharedAddressViolation(
     _ url: Located<String>, of member: Member, in etcd: EtcdCluster, _ view: ClusterView
   ) -> Violation? {
-    // A dedicated load balancer machine may also run a member, so only shared addresses count.
+    // `.shared` is a VIP or a managed load balancer. The address of a dedicated load balancer
+    // machine is valid, because that machine may also run the member.
     let role = view.addressRoles[url.value]
     guard case .shared = role, let owner = role.balancerOwner(in: view.cluster) else { return nil }
 
@@ -73,7 +74,8 @@ struct EtcdPeerURLNotOwn: Rule {
     return violation
   }
 
-  /// Reports a member whose peer URLs are all on loopback.
+  /// Reports a member whose peer URLs are all on loopback, unless etcd is a local test setup or
+  /// etcd-peer-url-client-port has a finding.
   private func loopbackViolation(
     _ url: Located<String>, of member: Member, in etcd: EtcdCluster, _ view: ClusterView
   ) -> Violation? {
@@ -110,6 +112,7 @@ struct EtcdPeerURLNotOwn: Rule {
       return !isWildcard
     }
 
+    // Several members without any routable peer URL can only be running on one machine.
     guard etcd.members.count == 1 else {
       let allPeerURLs = etcd.members.flatMap(\.peerURLs)
       return !allPeerURLs.contains(where: isRoutable)

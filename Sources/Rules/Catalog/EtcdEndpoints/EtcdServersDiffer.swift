@@ -50,7 +50,8 @@ struct EtcdServersDiffer: Rule {
     violation.help =
       "list every voting member in \(view.cluster.etcdEndpointsSetting) on every API server"
 
-    // Rules share a subject for each list, so that one fault is reported only once.
+    // etcd-servers-incomplete supersedes this finding if it has the same subject, so use the
+    // subject of the list that lacks members.
     let serverMissingMembers = otherKeys.isSuperset(of: firstKeys) ? first : other
     violation.subject = EtcdServersUnknownEndpoint.subject(of: serverMissingMembers)
     return [violation]
@@ -61,7 +62,7 @@ struct EtcdServersDiffer: Rule {
     // kubeadm lists only the local member by design, so its lists always differ.
     if listsOnlyLocalEtcd(server, view.cluster) { return false }
 
-    // An unresolved hostname may reach any member.
+    // A load balancer, or a hostname that no input resolves, may reach any member.
     if server.servers.hasUnresolvedHost { return false }
 
     // A list without any member has a finding of its own.

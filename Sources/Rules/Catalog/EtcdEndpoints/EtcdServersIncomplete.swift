@@ -82,9 +82,11 @@ struct EtcdServersIncomplete: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
+    // Only a known number of members can show that a list lacks some.
     guard etcd.isComplete else { return [] }
 
-    // An unresolved hostname may reach any member, so such lists are checked only by their length.
+    // An unresolved host (a load balancer, or a name that no input resolves) may reach any member,
+    // so `unmatchedListViolations` checks such lists by their length.
     let servers = view.serversWithStatedLists.filter { !$0.servers.hasUnresolvedHost }
     let votersByServer = servers.map { view.voters(listedBy: $0) }
 
@@ -101,6 +103,7 @@ struct EtcdServersIncomplete: Rule {
 
     var violations: [Violation] = []
     for list in partialLists(of: servers, votersByServer: votersByServer, in: view.cluster) {
+      // Listing only the local member is normal, unless it puts every API server at risk at once.
       if list.isLocalByDesign, !affectsAllServers {
         violations.append(localMemberViolation(list, view))
       } else {
@@ -150,11 +153,13 @@ struct EtcdServersIncomplete: Rule {
     let unmatchedServers = servers.filter(\.servers.hasUnresolvedHost)
     let oneServerPerList = unmatchedServers.uniqued(by: \.servers.span)
 
+    // Members that never started, or no longer exist, should not be listed.
     let voterCount = cluster.etcd.voters.count(where: \.canVote)
     return oneServerPerList.compactMap { shortListViolation(of: $0, voterCount: voterCount, view) }
   }
 
-  /// Reports an API server that lists fewer distinct endpoints than etcd has voting members.
+  /// Reports an API server that lists fewer distinct endpoints than etcd has voting members. The
+  /// missing members are unknown, so the fix adds placeholder addresses.
   private func shortListViolation(of server: APIServer, voterCount: Int, _ view: ClusterView)
     -> Violation?
   {
@@ -206,7 +211,8 @@ struct EtcdServersIncomplete: Rule {
     var violation = Violation("\(fault), so \(effect)", of: view.title(of: server), at: list.span)
     violation.grade = grade
 
-    // A mistyped address is both an unknown endpoint and a missing member; report it once.
+    // A mistyped address is both an unknown endpoint and a missing member. With the same subject,
+    // this finding supersedes that of etcd-servers-unknown-endpoint.
     violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
     violation.related += unknownEndpoints.map { .init("not an etcd member", at: $0.text.span) }
 
@@ -229,13 +235,14 @@ struct EtcdServersIncomplete: Rule {
     return "\(phrase) (\(Words.few(unknownHosts)) \(verb) no member)"
   }
 
-  /// Returns the effect of a partial list and its grade, which is higher if the API server goes down
-  /// in a failure that etcd survives.
+  /// Returns the effect of a partial list and its grade. The grade is higher if etcd survives losing
+  /// all the listed members, because the list alone then causes the outage. A list with a hostname
+  /// that matches no machine keeps the lower grade, because that outage is not certain.
   private func consequence(of list: PartialList, affectsAllServers: Bool, in etcd: EtcdCluster)
     -> (effect: String, grade: Grade)
   {
     let etcdSurvivesLosingListed = list.listed.count <= etcd.tolerance
-    // A host name that matches no machine may be a DNS alias of a missing member.
+    // A stray hostname may be a DNS alias of a member that appears to be missing.
     let isOutageCertain = list.server.servers.strayNames.isEmpty
     guard etcdSurvivesLosingListed, isOutageCertain else {
       return ("the API server cannot fail over to the rest", Self.partialListGrade)
@@ -246,7 +253,8 @@ struct EtcdServersIncomplete: Rule {
     return ("losing \(members) takes \(servers) down", Self.outageRiskGrade)
   }
 
-  /// Adds the label, risk, help and fix for the members at the indices `missing`.
+  /// Adds the label, risk, help and fix for the members at the indices `missing`, and advice for any
+  /// hostname that matches no machine. The members are counted if their names are not all known.
   private func addAdvice(
     to violation: inout Violation, for list: PartialList, missing: [Int], _ view: ClusterView
   ) {
@@ -254,7 +262,8 @@ struct EtcdServersIncomplete: Rule {
     let server = list.server
     let names = missing.compactMap { view.cluster.statedName(of: members[$0]) }
 
-    // If an endpoint was paired with its member by position, any member may be the missing one.
+    // An endpoint that matched no member may have been assigned to one by position.
+    // That is a guess, so any member may be the missing one.
     let hasGuessedMatch = list.listed.contains { members[$0].hasGuessedURL }
     let areNamesKnown = names.count == missing.count && !hasGuessedMatch
 

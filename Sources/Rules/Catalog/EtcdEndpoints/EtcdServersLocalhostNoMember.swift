@@ -20,6 +20,8 @@ struct EtcdServersLocalhostNoMember: Rule {
           "      etcd-servers: https://127.0.0.1:2379", "etcd: stacked")),
     ])
 
+  /// Reports loopback endpoints on which the local member does not listen or, if there are none,
+  /// loopback endpoints on nodes without a member.
   func violations(in view: ClusterView) -> [Violation] {
     if let violation = notListeningViolation(in: view) { return [violation] }
     return noLocalMemberViolations(in: view)
@@ -39,7 +41,8 @@ struct EtcdServersLocalhostNoMember: Rule {
     }
     guard var merged = violations.first else { return nil }
 
-    // The listen URLs prove the fault, even if the member list is only inferred.
+    // `basis` is the evidence for a finding. The listen URLs prove this fault, even if the member
+    // list is only inferred.
     merged.basis = .stated
     merged.related += violations.dropFirst().map { .init("also here", at: $0.span) }
     merged.failingInvocations = violations.flatMap(\.failingInvocations)
@@ -49,6 +52,7 @@ struct EtcdServersLocalhostNoMember: Rule {
   /// Reports the loopback endpoints of API servers on nodes that run no etcd member.
   private func noLocalMemberViolations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    // Only endpoints that the input lists explicitly can be wrong.
     guard !view.serversWithStatedLists.isEmpty else { return [] }
 
     // To rule out a local member, the node of every member must be known. If a spec declares
@@ -69,7 +73,8 @@ struct EtcdServersLocalhostNoMember: Rule {
       guard let node = server.node, !etcdNodes.contains(node) else { continue }
 
       for endpoint in server.servers.endpoints where isUnmatchedLoopback(endpoint) {
-        // If the member list is inferred, the same URL must reach a member on another node.
+        // An inferred member list may lack this node's member. Report the endpoint then only if
+        // the same URL reaches a member on another node.
         guard isPlacementStated || urlsReachingMembers.contains(endpoint.text.value) else {
           continue
         }
@@ -95,9 +100,11 @@ struct EtcdServersLocalhostNoMember: Rule {
       "\(Component.apiServer.program) on \(server.name) cannot reach etcd at "
         + "\(endpoint.text.value): \(reason)", at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
-    // Without members, the evidence is the spec's statement that etcd is external.
+    // The finding is as certain as the member list. Without members, it rests on the spec's
+    // statement that etcd is external.
     violation.basis = etcd.members.isEmpty ? .stated : etcd.basis
     violation.help = "list the members' client URLs in \(view.endpointsSetting(of: server))"
+    // The API server fails to start only if its other endpoints are unreachable too.
     violation.failingInvocations = view.invocationsWithoutEtcd([server])
     return violation
   }

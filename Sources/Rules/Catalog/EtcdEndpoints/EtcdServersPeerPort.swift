@@ -35,7 +35,7 @@ struct EtcdServersPeerPort: Rule {
         let reachesClientPort = endpoint.member != nil && url.port == StandardPort.etcd
         if reachesClientPort { continue }
 
-        // Another rule reports a URL without a port.
+        // Without an explicit port, `url.port` is only a default. Another rule reports such a URL.
         let hasExplicitPort = endpoint.text.value.hasSubstring(":\(url.port)")
         if hasExplicitPort, Self.hasNonClientPort(url, in: view.cluster) {
           violations.append(wrongPortViolation(endpoint, url: url, of: server, view))
@@ -58,7 +58,8 @@ struct EtcdServersPeerPort: Rule {
       }
     }
 
-    // A stated client URL serves clients, whatever its port.
+    // A client URL serves clients, whatever its port. That holds only if a file lists the members,
+    // because inferred client URLs are copied from the endpoints that are being checked.
     if case .stated = cluster.etcd.membership {
       let isClientURL = members.contains { matchesAny(of: $0.clientURLs) }
       if isClientURL { return false }
@@ -69,6 +70,7 @@ struct EtcdServersPeerPort: Rule {
     let isPeerURL = members.contains { matchesAny(of: $0.peerURLs) }
     if isPeerURL { return true }
 
+    // Any other port is wrong only if a member on this host is known to use a different one.
     let hostServesOtherPort = members.contains { $0.listensOnOtherPort(than: url) }
     guard hostServesOtherPort else { return false }
 
@@ -93,7 +95,8 @@ struct EtcdServersPeerPort: Rule {
     }
   }
 
-  /// Reports an endpoint that has the peer port, or another wrong port such as 2397.
+  /// Reports an endpoint that has the peer port, or another wrong port such as 2397. The fix sets
+  /// the client port, unless the member's own port looks like the typo.
   ///
   /// - Parameter url: The parsed form of `endpoint`.
   private func wrongPortViolation(
@@ -129,9 +132,12 @@ struct EtcdServersPeerPort: Rule {
   }
 
   /// Returns whether all members serve clients on the port of `url`, apart from the member that the
-  /// URL fails to reach. It takes at least two such members to outweigh that one.
+  /// URL was meant for. It takes at least two such members to outweigh that one.
   private func allOtherMembersUsePort(of url: EndpointURL, in etcd: EtcdCluster) -> Bool {
-    let otherMembers = etcd.members.filter { !$0.listensOnOtherPort(than: url) }
+    /// Returns whether a member is on the URL's host, but serves clients on a different port.
+    func isIntendedMember(_ member: Member) -> Bool { member.listensOnOtherPort(than: url) }
+
+    let otherMembers = etcd.members.filter { !isIntendedMember($0) }
     guard otherMembers.count > 1 else { return false }
 
     return otherMembers.allSatisfy { member in

@@ -94,7 +94,8 @@ struct EtcdServersSchemeMismatch: Rule {
     let areEndpointsFromListField = server.servers.source == .list
     guard areEndpointsFromListField else { return false }
 
-    // The fields are read as the flags that kubeadm generates from them.
+    // The fields are read as the flags that kubeadm generates from them, so only the `.namedFields`
+    // style of their flag set distinguishes them from `extraArgs`.
     for flagName in ["etcd-cafile", "etcd-certfile", "etcd-keyfile"] {
       guard let (flag, setIndex) = server.invocation.flag(flagName), flag.text != "" else {
         continue
@@ -175,6 +176,7 @@ struct EtcdServersSchemeMismatch: Rule {
     violation.related += mismatches.dropFirst().map { mismatch in
       .init("also has the wrong scheme", at: mismatch.endpoint.text.span)
     }
+    // The API server fails to start only if none of its endpoints works.
     violation.failingInvocations = view.invocationsWithoutEtcd([server])
 
     addAdvice(to: &violation, for: mismatches, of: server, memberName: memberName, view)
@@ -188,6 +190,7 @@ struct EtcdServersSchemeMismatch: Rule {
     to violation: inout Violation, for mismatches: [Mismatch], of server: APIServer,
     memberName: String, _ view: ClusterView
   ) {
+    // The served scheme is unknown only for a mixed list, in which http is assumed to be wrong.
     let targetScheme = mismatches.first?.servedScheme ?? "https"
     let switchesToTLS = targetScheme != "http"
 
@@ -197,7 +200,7 @@ struct EtcdServersSchemeMismatch: Rule {
       return
     }
 
-    // If the API server has a client certificate, the member may be the side to change.
+    // A client certificate suggests that TLS was intended, so the member may be the side to change.
     if !switchesToTLS, server.invocation.flag("etcd-certfile") != nil {
       violation.help = "configure \(memberName) to serve https, or use http:// in this endpoint"
       return
@@ -211,11 +214,14 @@ struct EtcdServersSchemeMismatch: Rule {
 
   /// Returns whether the API server's whole command line is known and has no --etcd-cafile.
   private func lacksCAFile(_ invocation: Invocation, _ view: ClusterView) -> Bool {
-    view.isOnCommandLine(invocation) && invocation.incompletenessReason == nil
-      && invocation.flag("etcd-cafile") == nil
+    // A spec, an installer's config or a partly visible command line may omit a flag that is set.
+    let areAllFlagsKnown =
+      view.isOnCommandLine(invocation) && invocation.incompletenessReason == nil
+    return areAllFlagsKnown && invocation.flag("etcd-cafile") == nil
   }
 
-  /// Returns a change for each wrong scheme, or `nil` if one of them cannot be corrected.
+  /// Returns a change for each wrong scheme, or `nil` if for one of them the served scheme is
+  /// unknown or the file does not have the wrong scheme verbatim.
   private func changes(correcting mismatches: [Mismatch], _ view: ClusterView) -> [Change]? {
     var changes: [Change] = []
     for mismatch in mismatches {

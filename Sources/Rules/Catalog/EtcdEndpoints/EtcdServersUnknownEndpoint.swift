@@ -29,6 +29,7 @@ struct EtcdServersUnknownEndpoint: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
+    // Only a file that lists all members can show that an endpoint is not one of them.
     guard case .stated(let membersSpan) = view.cluster.etcd.membership else { return [] }
 
     var violations: [Violation] = []
@@ -98,6 +99,7 @@ struct EtcdServersUnknownEndpoint: Rule {
 
   /// Returns the endpoints in an API server's list that the input shows are not members.
   static func unknownEndpoints(of server: APIServer, _ view: ClusterView) -> [EtcdEndpoint] {
+    // Unless a file lists all members, the endpoint may be a member that the input lacks.
     guard case .stated = view.cluster.etcd.membership else { return [] }
 
     return server.servers.endpoints.filter { endpoint in
@@ -111,7 +113,7 @@ struct EtcdServersUnknownEndpoint: Rule {
 
   /// Returns whether an endpoint matches no member, for a reason that no other rule reports.
   private static func matchesNoMember(_ endpoint: EtcdEndpoint, _ view: ClusterView) -> Bool {
-    // An unresolved endpoint may reach any member.
+    // An unresolved endpoint (a load balancer, or a name that no input resolves) may be any member.
     guard endpoint.member == nil, !endpoint.isUnresolved, let url = endpoint.url else {
       return false
     }
@@ -129,14 +131,14 @@ struct EtcdServersUnknownEndpoint: Rule {
     return !isAdvertised
   }
 
-  /// Reports an endpoint that is not a member.
+  /// Reports an endpoint that is not a member, with a higher grade if the whole list reaches none.
   ///
   /// - Parameter membersSpan: The location that defines the etcd members.
   private func violation(
     for endpoint: EtcdEndpoint, of server: APIServer, membersSpan: Span, _ view: ClusterView
   ) -> Violation {
-    // A stray name matches no machine, but may still reach a member as a DNS alias.
     let listsAnyMember = !server.servers.members.isEmpty
+    // A stray name matches no machine, but may still reach a member as a DNS alias.
     let reachesNoMember = !listsAnyMember && server.servers.strayNames.isEmpty
 
     var message = "\(endpoint.text.value) is not an etcd member"
@@ -153,7 +155,8 @@ struct EtcdServersUnknownEndpoint: Rule {
     }
 
     // If the list has a member, removing this endpoint is enough. Otherwise the list is rewritten,
-    // unless it has a member with the wrong port, which etcd-servers-peer-port fixes.
+    // unless it may reach a member through a DNS alias, or has a voter with the wrong port.
+    // `voters(listedBy:)` includes such a voter, and etcd-servers-peer-port fixes its endpoint.
     if listsAnyMember {
       setFixRemoving(endpoint, of: server, in: &violation, view)
     } else if reachesNoMember, view.voters(listedBy: server).isEmpty {
@@ -178,7 +181,8 @@ struct EtcdServersUnknownEndpoint: Rule {
     violation.notes = [StrayNames.note(strayNames, owner: "member")]
   }
 
-  /// Sets a fix that removes an endpoint, if the list is the value of --etcd-servers.
+  /// Sets a fix that removes an endpoint, if the list is the value of --etcd-servers. In a kubeadm
+  /// config, the fix is only a suggestion, which is never applied automatically.
   private func setFixRemoving(
     _ endpoint: EtcdEndpoint, of server: APIServer, in violation: inout Violation,
     _ view: ClusterView
@@ -192,7 +196,8 @@ struct EtcdServersUnknownEndpoint: Rule {
     violation.setFix("remove \(endpoint.text.value)", safety: safety, removal)
   }
 
-  /// Sets a fix that replaces a list without any member by the URLs of all voting members.
+  /// Sets a fix that replaces a list without any member by the URLs of all voting members, and
+  /// updates the help to match.
   private func setFixForStaleList(
     of server: APIServer, in violation: inout Violation, _ view: ClusterView
   ) {

@@ -31,7 +31,8 @@ struct LeaderElectDisabled: Rule {
       + violations(of: view.cluster.schedulers, in: view)
   }
 
-  /// Returns whether a cluster with one control-plane node is meant to be highly available.
+  /// Returns whether the cluster is known to have only one control-plane node, although several etcd
+  /// members or a `survive` requirement show that it is meant to be highly available.
   private func needsStandby(_ cluster: Cluster) -> Bool {
     guard cluster.isControlPlaneComplete, cluster.controlPlaneNodes.count == 1 else { return false }
 
@@ -52,14 +53,16 @@ struct LeaderElectDisabled: Rule {
     var violations: [Violation] = []
     for replica in replicas {
       let invocation = replica.invocation
+      // Election is on by default, so only an explicit flag disables it. The fix edits that flag.
       guard case .stated(false, let span) = view.election(of: invocation).elect,
         let flagSet = invocation.flag(LeaderElection.electFlag)?.flagSet
       else { continue }
 
+      let appliesToAllReplicas = view.isShared(flagSet: flagSet)
       let effect: String
       if replicas.count == 1 {
         effect = "no second replica can be added"
-      } else if view.isShared(flagSet: flagSet) || isDisabledEverywhere {
+      } else if appliesToAllReplicas || isDisabledEverywhere {
         let quantifier = replicas.count == 2 ? "both" : "all \(replicas.count)"
         effect = "\(quantifier) replicas are active at once"
       } else {

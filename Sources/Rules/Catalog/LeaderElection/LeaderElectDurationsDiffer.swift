@@ -52,7 +52,8 @@ struct LeaderElectDurationsDiffer: Rule {
         name: candidate.name, invocation: candidate.invocation, flag: Self.leaseFlag,
         fact: lease.map(GoDuration.format))
     }
-    // `drift.usual` has the most common duration, and `drift.other` has a different one.
+    // There is no drift if all durations agree. Otherwise `drift.usual` is a replica with the most
+    // common duration, and `drift.other` is one with a different duration.
     guard let drift = ReplicaDrift(leaseFlags) else { return nil }
 
     let component = firstInvocation.component
@@ -68,7 +69,7 @@ struct LeaderElectDurationsDiffer: Rule {
   }
 
   /// Returns whether a replica starts, takes part in the election, and has a known, positive lease
-  /// duration.
+  /// duration. Any other replica never holds the lease, or has no duration to compare.
   private func competesWithKnownLease(_ replica: ControllerInstance, _ view: ClusterView) -> Bool {
     let election = view.election(of: replica.invocation)
     guard view.cluster.starts(replica.invocation), election.elect.value == true,
@@ -78,7 +79,8 @@ struct LeaderElectDurationsDiffer: Rule {
   }
 
   /// Returns a fix that applies the majority's lease duration, or else the longest, to all
-  /// replicas. Returns `nil` if one of them cannot safely be changed.
+  /// replicas. Returns `nil` if a replica to change lacks the flag, has unknown timings, or needs a
+  /// longer lease.
   private func fixAligningLeases(of elections: [LeaderElection]) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
     guard let targetLease = leases.majority ?? leases.max(),

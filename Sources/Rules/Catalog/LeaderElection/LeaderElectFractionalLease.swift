@@ -35,6 +35,7 @@ struct LeaderElectFractionalLease: Rule {
 
   /// Reports a lease duration such as 15.5s. The lock stores whole seconds, and drops the fraction.
   private func violation(of elector: ElectingComponent) -> Violation? {
+    // The default is a whole number, and leader-elect-nonpositive reports zero or less.
     guard case .stated(let lease, let span) = elector.election.lease, lease > 0 else { return nil }
 
     // Durations are in nanoseconds.
@@ -64,7 +65,7 @@ struct LeaderElectFractionalLease: Rule {
       violation.failingInvocations = [elector.invocation]
     }
 
-    // Changing timings that work alters the failover time, which makes the fix unsafe.
+    // Correcting a rejected lease breaks nothing, but changing one that works alters failover time.
     elector.setFix(&violation, for: .fractionalLease, safety: isRefused ? .safe : .unsafe)
     return violation
   }

@@ -62,7 +62,8 @@ struct LeaderElectIdentitySplit: Rule {
         fact: ElectionLock.fact(flag, candidate.invocation))
     }
 
-    // `drift.usual` has the most common value, or the default in a tie. `drift.other` differs.
+    // There is no drift if all known values agree. Otherwise `drift.usual` is a replica with the
+    // most common value (the default wins a tie), and `drift.other` is one with a different value.
     let defaultValue = ElectionLock.standard(flag, component)
     guard let drift = ReplicaDrift(lockFlags, preferring: defaultValue) else { return nil }
 

@@ -59,6 +59,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       "      value: \(lease)")
   }
 
+  /// Checks controller managers, schedulers, and API servers that set --coordinated-leadership-*.
   func violations(in view: ClusterView) -> [Violation] {
     (view.electingComponentsWithFlags + view.coordinatingAPIServers).compactMap(violation)
   }
@@ -77,8 +78,8 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     guard var violation = elector.violation([.lease, .renewDeadline], message) else { return nil }
     violation.failingInvocations = [elector.invocation]
 
-    // The preferred fix keeps the user's lease duration if it can, which may require new flags. The
-    // second fix is the fallback for a file that has no place for them.
+    // If the user set only the lease duration, and to the same value on all replicas, the first fix
+    // keeps it and adds shorter timings. The other fix may change either duration.
     let fault = LeaseFault.leaseWithinRenewDeadline(stated: elector.statedDurations)
     violation.fixes = elector.fixes(for: fault, safety: .safe)
     violation.help =

@@ -45,7 +45,7 @@ struct LeaderElectLockType: Rule {
   }
 
   /// Reports a lock type other than `leases`, such as `endpoints`, unless leader election is
-  /// disabled.
+  /// disabled or Kubernetes is older than 1.20.
   private func violation(of invocation: Invocation, _ view: ClusterView) -> Violation? {
     guard let (flag, flagSet) = invocation.flag(ElectionLock.kindFlag), let lockType = flag.text,
       lockType != "leases"
@@ -84,6 +84,7 @@ struct LeaderElectLockType: Rule {
 
     // The intermediate type was removed in 1.27, so the fix uses it only if the version is known.
     let nextType = needsTwoSteps && version != nil ? intermediateType : "leases"
+    // Changing the lock of running replicas is unsafe, because two can lead during the rollout.
     violation.setFix(
       "set the lock type to \(nextType)", safety: support == .rejected ? .safe : .unsafe,
       [.setFlag(flagSet: flagSet, name: ElectionLock.kindFlag, value: nextType)])
@@ -110,7 +111,7 @@ struct LeaderElectLockType: Rule {
     guard let removalMinor else { return .rejected }
     guard let version else { return .deprecated }
 
-    // `leases` became the default in 1.20.
+    // `leases` became the default only in 1.20, so the other types are normal before that.
     if version < KubernetesVersion(major: 1, minor: 20, patch: nil) { return .supported }
 
     let removalVersion = KubernetesVersion(major: 1, minor: removalMinor, patch: nil)

@@ -50,7 +50,8 @@ struct LeaderElectOverlapPossible: Rule {
     let shortestDuration = min(timings.lease, timings.renewDeadline, timings.retryPeriod)
     guard shortestDuration > 0, timings.storedLease > 0 else { return nil }
 
-    // The margin is the time from the old leader's last action to the earliest takeover.
+    // The margin is the time from the old leader's last action to the earliest takeover: the lease
+    // in whole seconds, minus the renew deadline and the retry period.
     let margin = timings.overlapMargin
     guard margin <= 0 else { return nil }
 
@@ -64,6 +65,7 @@ struct LeaderElectOverlapPossible: Rule {
       let overlap = GoDuration.format(Int64(0).saturatingSubtract(margin))
       message = "the old leader can stay active for \(overlap) after a standby takes over"
     }
+    // There is no location to report unless the user wrote one of the durations.
     guard var violation = elector.violation(LeaderElection.Timing.allCases, message) else {
       return nil
     }

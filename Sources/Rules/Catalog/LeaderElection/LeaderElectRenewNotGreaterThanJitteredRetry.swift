@@ -37,11 +37,13 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
           "leader-elect-renew-deadline: 12.000000001s", "leader-elect-retry-period: 10s")),
     ])
 
+  /// Checks controller managers, schedulers, and API servers that set --coordinated-leadership-*.
   func violations(in view: ClusterView) -> [Violation] {
     (view.electingComponentsWithFlags + view.coordinatingAPIServers).compactMap(violation)
   }
 
-  /// Reports a renew deadline of at most 1.2 retry periods, which client-go rejects.
+  /// Reports a renew deadline of at most 1.2 retry periods, which client-go rejects. For
+  /// kube-apiserver, the limit is one retry period.
   private func violation(of elector: ElectingComponent) -> Violation? {
     guard let renewDeadline = elector.election.renewDeadline.value,
       let retryPeriod = elector.election.retryPeriod.value,

@@ -35,6 +35,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
   /// Reports a renew deadline that allows fewer attempts than the defaults, which allow five: a
   /// deadline of 10s with a retry period of 2s.
   private func violation(of elector: ElectingComponent) -> Violation? {
+    // leader-elect-nonpositive reports a deadline of zero or less.
     guard let renewDeadline = elector.election.renewDeadline.value, renewDeadline > 0,
       let retryPeriod = elector.election.retryPeriod.value
     else { return nil }
@@ -54,6 +55,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     }
 
     let allowsFewerThanThreeAttempts = renewDeadline < retryPeriod.saturatingMultiply(3)
+    // `nil` selects the rule's default grade, which is the more severe one.
     violation.grade = allowsFewerThanThreeAttempts ? nil : Self.fewAttemptsGrade
     violation.notes = [
       "if the API server hangs, only two attempts fit, because each waits half the renew deadline"

@@ -54,7 +54,8 @@ struct SchedulerConfigFlagConflict: Rule {
     return violations
   }
 
-  /// Reports a config file field if the flag that overrides it has a different value.
+  /// Reports a config file field if the flag that overrides it has a different value. The fix
+  /// copies the flag's value into the file, which is safe because that value is already in effect.
   ///
   /// - Parameter configFileSet: The index of the flag set that contains `field`.
   private func conflict(of field: Flag, in configFileSet: Int, with flag: Flag) -> Violation? {
