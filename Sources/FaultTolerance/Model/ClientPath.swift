@@ -46,7 +46,9 @@ enum ClientPath {
     }
 
     // Without controlPlaneEndpoint, kubeadm puts the first node's address in the kubeconfig files.
-    if !cluster.stated.isSupposed, cluster.configWithoutEndpoint != nil { return .server(0) }
+    // That is no fault of the config if haplan only assumes that there are other nodes.
+    let isTopologyAssumed = cluster.stated.isSupposed
+    if !isTopologyAssumed, cluster.configWithoutEndpoint != nil { return .server(0) }
 
     // If the endpoint names some of the load balancers, the others get no traffic.
     if !cluster.bypassedBalancers.isEmpty { return .balancers(cluster.endpointBalancers) }
@@ -58,12 +60,16 @@ enum ClientPath {
   private static func pathThroughBalancers(in cluster: Cluster) -> ClientPath {
     let allBalancers = Array(cluster.balancers.indices)
     let sharedBalancers = allBalancers.filter { cluster.balancers[$0].kind != .nodeLocal }
+    // A machine cannot hold a VIP that is in another network.
     if !sharedBalancers.isEmpty, sharedBalancers == cluster.holdersOutsideVIPNetwork {
       return .unknown("no machine is known to be in the VIP's network")
     }
 
+    // The endpoint's port or address may differ from those that the load balancers serve. That does
+    // not matter once a proposed change has moved the endpoint to a VIP.
     let isEndpointUnserved = cluster.unservedEndpointPort != nil || cluster.isEndpointUnheld
-    if isEndpointUnserved, !cluster.stated.isEndpointShared {
+    let isEndpointMovedToVIP = cluster.stated.isEndpointShared
+    if isEndpointUnserved, !isEndpointMovedToVIP {
       return .unknown("nothing is known to listen on the endpoint")
     }
 
@@ -75,7 +81,8 @@ enum ClientPath {
     }
 
     // A partial list of load balancers would understate the redundancy. Use it only if all the
-    // known ones are broken.
+    // known ones are broken. That takes one that certainly belongs to this cluster, and no live
+    // query that has passed through their VIP and so disproved their configs.
     let certainBalancers = sharedBalancers.filter { !cluster.balancers[$0].isGuessed }
     let areAllBroken =
       !certainBalancers.isEmpty && !cluster.hasDisprovedBalancers
@@ -86,6 +93,7 @@ enum ClientPath {
 
   /// Returns why the path is unknown, if it depends on a backend that haplan cannot identify.
   private func backendDoubt(in cluster: Cluster) -> String? {
+    // Clients that connect directly to an API server use no load balancer.
     if case .server = self { return nil }
 
     for balancer in cluster.balancers {
@@ -94,8 +102,8 @@ enum ClientPath {
         continue
       }
 
-      // The doubt does not matter if the other backends reach every API server, or more of them
-      // than etcd can lose members.
+      // The doubt does not matter if the other backends reach every API server. Nor does it if they
+      // are redundant and outnumber the members that etcd can lose, which then limits the tolerance.
       let certainBackends = backends.filter { Self.doubt(about: $0, in: cluster) == nil }
       let reachedCount = Set(certainBackends.compactMap(\.apiServer)).count
       let outlastsEtcd = reachedCount > max(1, cluster.etcd.tolerance)
@@ -108,9 +116,12 @@ enum ClientPath {
   /// Returns why a backend that seems to reach no API server may still work, or `nil` if there is
   /// no doubt about it.
   private static func doubt(about backend: Backend, in cluster: Cluster) -> String? {
+    // The host is a name that no node has, and no API server is matched with it.
     if backend.isStrayName, backend.isStray {
       return "backend \(backend.fact.host) matches no control-plane node, but may be a DNS alias"
     }
+
+    // An inferred backend is matched with its API server only by elimination, which may be wrong.
     guard backend.isInferred, cluster.blockedListener(of: backend) != nil else { return nil }
     return "no API server listens on backend \(backend.text.value), but it may be another proxy"
   }
@@ -118,14 +129,23 @@ enum ClientPath {
   /// Returns why the path is unknown, if kubeadm's endpoint terminates TLS. kubeadm's kubelets and kubeconfig
   /// files authenticate with client certificates, so they work only if they have another way to the API.
   private func tlsDoubt(in cluster: Cluster) -> String? {
+    // Clients that connect directly to an API server use no load balancer.
     if case .server = self { return nil }
+
     let usesKubeadm =
       cluster.formats.contains(.kubeadm) || cluster.stated.management?.tool == .kubeadm
-    guard usesKubeadm, cluster.endpoint != nil, Self.ofKubelets(in: cluster) == nil else {
-      return nil
-    }
+    // Without an endpoint, nothing shows that kubelets connect through a load balancer.
+    guard usesKubeadm, cluster.endpoint != nil else { return nil }
+    let kubeletsHaveOwnPath = Self.ofKubelets(in: cluster) != nil
+    if kubeletsHaveOwnPath { return nil }
 
-    let working = cluster.balancers.filter { $0.mismatch == nil && $0.bypassedListener == nil }
+    // TLS handling matters only on a proxy that carries the clients' traffic. None does if its
+    // listener fails every connection, or if the endpoint has the API server's port instead.
+    let working = cluster.balancers.filter { balancer in
+      let acceptsConnections = balancer.mismatch == nil
+      let isBypassed = balancer.bypassedListener != nil
+      return acceptsConnections && !isBypassed
+    }
     let passthroughs = working.filter { $0.endsTLS == nil }
     for balancer in working where balancer.endsTLS != nil {
       // A listener that terminates TLS beside one that does not is for other clients, such as those
@@ -144,6 +164,7 @@ enum ClientPath {
   /// Returns the path that clients would have if the known working load balancers were the only
   /// ones. It is `nil` if there are none, or unless this path allows for unknown load balancers.
   func knownWorkingBalancers(of cluster: Cluster) -> ClientPath? {
+    // If only clients outside the cluster use the endpoint, no service needs its load balancers.
     guard case .open = self, !cluster.isEndpointExternal else { return nil }
 
     let workingBalancers = cluster.balancers.indices.filter { index in
@@ -167,6 +188,7 @@ enum ClientPath {
   /// known. An API server is left out only if it is certain that each of them omits it.
   private static func assumedServers(behind balancers: [Int], in cluster: Cluster) -> [Int] {
     let allServers = Array(cluster.apiServers.indices)
+    // If it is unknown which load balancers clients use, no omission is certain.
     guard case .balancers(let usedBalancers) = failoverGroup(among: balancers, in: cluster) else {
       return allServers
     }
@@ -174,12 +196,14 @@ enum ClientPath {
     var servers: [Int] = []
     for index in usedBalancers {
       let balancer = cluster.balancers[index]
-      // An assumed API server is also assumed to be a backend.
+      // An API server that haplan only assumes to exist is also assumed to be a backend.
       let omitsServer = cluster.apiServers(missingBehind: balancer).contains { server in
         isKnownToExist(server: server, in: cluster)
       }
       servers += omitsServer ? cluster.apiServers(behind: balancer) : allServers
     }
+
+    // If no known load balancer leads anywhere, clients are assumed to use an unknown one.
     return servers.isEmpty ? allServers : Set(servers).sorted()
   }
 
@@ -209,8 +233,9 @@ enum ClientPath {
       return .balancers(holders)
     }
 
-    // The endpoint is none of the VIPs, but DNS or NAT may translate it to one. Only a declared IP
-    // address is known to be the one that clients use.
+    // The endpoint is none of the VIPs, but DNS or NAT may translate it to one, so a single VIP is
+    // assumed to be its target. The exception is an IP address that the user has declared together
+    // with the load balancers, unless one of them has no VIP and so may have that address itself.
     let declaration = cluster.stated.declaration
     let isEndpointDeclared = declaration?.coversBalancers == true && declaration?.endpoint != nil
     let isEndpointElsewhere =

@@ -27,8 +27,8 @@ struct ElementCatalog {
   init(_ cluster: Cluster) {
     levels = cluster.levels
 
-    // A stacked node has an event for itself and for each of its four components, and often one
-    // for a failure domain. A load balancer has one for its process and one for its machine.
+    // These are only estimates. A stacked node has five events, for itself and its four components,
+    // and the sixth leaves room for others. A load balancer has a process and a machine.
     let eventsPerNode = 6
     let eventsPerBalancer = 2
     events.reserveCapacity(

@@ -88,13 +88,15 @@ package struct EntryPoint: Sendable {
     let mayLeadToVIP = endpoint == vip || endpoint.flatMap(IPAddress.parse) == nil
     guard mayLeadToVIP else { return .unknown }
 
-    // The failure of an unplaced kube-vip's node is not in the model.
+    // kube-vip, or a load balancer that a node selector places, runs on a node. If it is unknown on
+    // which one, the model lacks that node's failure.
     let hasUnplacedBalancer = balancers.contains { balancer in
       let runsOnSomeNode = balancer.kubeVIP != nil || balancer.placement != nil
       return runsOnSomeNode && balancer.node == nil
     }
     if hasUnplacedBalancer { return .unknown }
 
+    // More holders of a shared VIP change nothing, but a single one may or may not have peers.
     let shareOneVIP =
       balancers.count > 1 && kind(ofCompleteList: balancers, in: cluster) == .sharedAddress
     return shareOneVIP ? .sharedAddress : .unknown

@@ -20,6 +20,7 @@ extension SystemModel {
     var unloopedDown: [Formula] = []
     switch clientPath {
     case .server, .unknown:
+      // Clients are not known to depend on the VIP.
       return .never
     case .balancers(let balancers):
       loopedDown = balancers.filter(loopedBalancers.contains).map { balancersDown[$0] }

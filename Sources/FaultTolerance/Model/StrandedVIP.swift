@@ -53,7 +53,8 @@ extension SystemModel {
         isGone(balancer: holder.balancer) && cluster.isSeenWithVIP(cluster.balancers[peer.balancer])
       guard holder.hold.yields(to: peer.hold) || hasAlreadyTakenOver else { continue }
 
-      // A peer whose own proxy is down cannot take over if its priority drops as far.
+      // A peer whose own proxy is down cannot take over if the holder then still outranks it.
+      // Any other peer is out only when its machine is down.
       let needsWorkingProxy = holder.hold.winsVIP(peer.hold)
       rivalsOut.append(
         needsWorkingProxy ? balancersDown[peer.balancer] : balancerHostsDown[peer.balancer])
@@ -71,6 +72,7 @@ extension SystemModel {
     -> Formula?
   {
     // The VIP can stay if no track script notices, or if the script only lowers the priority.
+    // Without a proxy, the holder's only backend is its own API server.
     let ignoresAPIServer = cluster.balancers[holder.balancer].vrrpIgnoresAPIServer
     let staysInElection = ignoresAPIServer || holder.hold.onProxyFailure != .givesUp
     guard staysInElection, let localServer = backends[holder.balancer].first else { return nil }
@@ -99,7 +101,7 @@ extension SystemModel {
     guard cluster.isBareVIP(balancer), case .kept(let cause) = cluster.vipRelease(of: balancer)
     else { return nil }
 
-    // Any instance may be the holder, unless its API server is already down.
+    // Any instance may be the holder, unless its own API server, the only backend, is already down.
     guard let localServer = backends[index].first, serversDown[localServer] != .always else {
       return nil
     }
@@ -112,6 +114,7 @@ extension SystemModel {
   /// The working API servers whose nodes may hold a VIP without a proxy, and are not known to
   /// release it.
   var serversThatMayKeepVIP: [Int] {
+    // Keeping the VIP does harm only if another API server could serve the clients.
     guard cluster.apiServers.count > 1, !cluster.balancers.isEmpty else { return [] }
 
     var servers: [Int] = []
@@ -133,7 +136,8 @@ extension SystemModel {
     return servers.uniqued.filter { serversDown[$0] != .always }
   }
 
-  /// Returns the condition that an API server stops serving while its node stays up.
+  /// Returns the condition that an API server stops serving for a reason other than its node's
+  /// failure. It is `.never` if the node is already down, because the VIP has then left.
   func stopsOnRunningNode(_ index: Int) -> Formula {
     let server = cluster.apiServers[index]
     guard down(node: server.node) != .always else { return .never }

@@ -122,7 +122,7 @@ final class SystemModel {
         ? Array(cluster.apiServers.indices) : cluster.apiServers(reachedThrough: balancer)
 
       // Clients reject a certificate that lacks the endpoint's name. Those of a node-local load
-      // balancer do not connect by that name.
+      // balancer connect to their own node instead, and so do not verify that name.
       if rejectedServers.isEmpty || balancer.kind == .nodeLocal { return servers }
       return servers.filter { !rejectedServers.contains($0) }
     }
@@ -203,16 +203,18 @@ final class SystemModel {
     balancersDown = cluster.balancers.indices.map { downCondition(ofBalancer: $0) }
   }
 
-  /// Returns the condition that a node fails, by itself or with one of its failure domains.
+  /// Returns the condition that a node fails: by itself, with one of its failure domains, or in the
+  /// worst case with any domain of a type for which it has none. Records those types in `unplaced`.
   private func nodeDownCondition(_ node: Node, event: Int) -> Formula {
-    // An external member's machine is checked with the member, which may have its own domains.
+    // A node outside the control plane is a dedicated etcd machine. Its missing domains are recorded
+    // with its member instead, which may have domains of its own.
     let unknownDomainDown =
       node.isControlPlane
       ? recordMissingDomains(of: event, at: node.span, ownDomains: node.domains) : .never
     return formulas.any(of: [failed(event), down(node.domains), unknownDomainDown])
   }
 
-  /// Builds the condition of each worker that runs a dependency.
+  /// Builds the condition of each worker that runs a dependency, and records its missing domains.
   private func buildWorkers() {
     for host in cluster.dependencyHosts {
       guard let event = inventory.workers[host.name] else { continue }
@@ -224,9 +226,9 @@ final class SystemModel {
     }
   }
 
-  /// Returns the condition that an etcd member is down.
+  /// Returns the condition that an etcd member is down, and records its missing domains.
   private func memberDownCondition(_ member: Member, event: Int) -> Formula {
-    // A missing member still counts toward quorum size.
+    // A member that is gone or cannot start still counts toward quorum size, so it is always down.
     guard member.canVote, cluster.starts(member) else { return .always }
 
     let unknownDomainDown = recordMissingDomains(
@@ -255,7 +257,8 @@ final class SystemModel {
     return failed(event)
   }
 
-  /// Returns the condition that a load balancer's machine is down, or cannot hold the VIP.
+  /// Returns the condition that a load balancer's machine is down, or cannot hold the VIP. Records
+  /// the missing domains of a self-hosted one; a managed one has no machine that needs any.
   private func hostDownCondition(ofBalancer index: Int) -> Formula {
     let balancer = cluster.balancers[index]
     // A managed service without an event of its own fails only with its failure domains.
@@ -297,7 +300,8 @@ final class SystemModel {
   ///
   /// Missing facts are assumed to turn out well, so that the condition means a certain outage.
   private func noMemberCondition(_ server: APIServer) -> Formula {
-    // If the size of etcd is unknown, a member that is not in the input may stay up.
+    // Another datastore is assumed never to fail. If the size of etcd is unknown, a member that is
+    // not in the input may stay up.
     guard cluster.datastoreName == nil, cluster.etcd.isComplete else { return .never }
 
     // At best, an unknown list has every member.
@@ -337,6 +341,7 @@ final class SystemModel {
     } else if let server = cluster.server(of: instance) {
       apiUnreachable = serversDown[server]
     } else {
+      // The kubeconfig names the local API server, but the node has none.
       apiUnreachable = .always
     }
     guard cluster.starts(instance.invocation) else { return .always }

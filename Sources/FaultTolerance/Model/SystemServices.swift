@@ -31,7 +31,8 @@ extension SystemModel {
   private func buildClientPathDoubts() {
     if case .balancers(let known)? = clientPath.knownWorkingBalancers(of: cluster) {
       knownBalancersLost = unreachableCondition(.balancers(known))
-      // A doubt that holds before anything fails would make every answer unknown.
+      // Load balancers that are lost before anything fails show nothing about any failure. The doubt
+      // would always hold, and make every service that needs the clients' path unknown.
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
     vipMayStay = formulas.any(of: serversThatMayKeepVIP.map { stopsOnRunningNode($0) })
@@ -47,6 +48,7 @@ extension SystemModel {
   private func buildLeaseHoldingServices(
     apiStoreDown: Formula, endpointDown: Formula, missingServingFact: String?
   ) {
+    // Kubelets use the endpoint unless they have a path of their own.
     let kubeletsCutOff =
       ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? endpointDown
     let leaseQuorumsLost = cluster.leaseOverrides.map { lostQuorum(ofOverride: $0) }
@@ -76,6 +78,7 @@ extension SystemModel {
   /// - Parameter position: An index into `cluster.etcdClusters`, where the main cluster is first.
   private func lostQuorum(ofClusterAt position: Int) -> Formula {
     let isMainCluster = position == 0
+    // A datastore that replaces etcd is assumed never to fail.
     if isMainCluster, cluster.datastoreName != nil { return .never }
 
     // At best, an etcd cluster of unknown size has enough members that are not in the input.
@@ -151,6 +154,7 @@ extension SystemModel {
     // If the number of nodes is unknown, one that is not in the input may keep the service up.
     let areNodesKnown = cluster.isControlPlaneComplete && service != .etcdQuorum
     let certainlyDown = areNodesKnown ? serviceDown : storeDown
+    // No service survives the loss of the main etcd cluster, whatever else is unknown.
     let bestCase = formulas.any(of: [certainlyDown, downCondition(of: .etcdQuorum)])
     failing[service] = .unknown(unknownReason, bestCase: bestCase)
   }
@@ -158,7 +162,8 @@ extension SystemModel {
   /// Records the condition of the control plane as a whole. It is down if one of its services is,
   /// and unknown if one of them is.
   private func recordControlPlaneCondition() {
-    // A cluster with another datastore, such as k3s with PostgreSQL, has no quorum to lose.
+    // A cluster with another datastore, such as k3s with PostgreSQL, has no quorum to lose. The
+    // input must state it, because `datastoreName` is also set if the datastore is unknown.
     let hasOtherDatastore = cluster.datastoreName != nil && cluster.stated.otherDatastore != nil
     let services = includedServices.filter { $0 != .etcdQuorum || !hasOtherDatastore }
     let anyServiceDown = formulas.any(of: services.map { downCondition(of: $0) })
@@ -175,6 +180,7 @@ extension SystemModel {
   /// The reason why the model has no etcd cluster, if it has none.
   private var noEtcdReason: String? {
     guard let datastore = cluster.datastoreName else { return nil }
+    // Unless the input states the datastore, its name is only a placeholder for an unknown one.
     if cluster.stated.otherDatastore == nil { return "no file says where etcd runs" }
     return "the datastore is \(datastore), not etcd"
   }
@@ -190,6 +196,8 @@ extension SystemModel {
     if let missingEtcdFact { return missingEtcdFact }
     if let missingCount = missingMemberCount(ofOverrides: requiredOverrides) { return missingCount }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
+
+    // Without etcd, it does not matter which members the API servers list.
     guard cluster.datastoreName == nil else { return nil }
     return cluster.apiServers.firstResult(\.unknownEndpointsMessage)
   }
@@ -230,6 +238,7 @@ extension SystemModel {
 
   /// Returns the reason why the machines of an etcd cluster's members are unknown, if they are.
   private func unknownMachinesReason(of etcd: EtcdCluster) -> String? {
+    // The input may put components on shared machines in a way that haplan does not read.
     if let gap = cluster.missingFacts(on: .placement).first { return gap.message }
     return etcd.members.contains(where: \.hasUnknownMachine)
       ? "no file says which machines run \(etcd.title)" : nil

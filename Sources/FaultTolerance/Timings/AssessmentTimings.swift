@@ -57,6 +57,7 @@ extension Assessment {
   /// The time until a failed API server leaves the endpoints of the `kubernetes` Service.
   private var kubernetesEndpointRemoval: FailoverTime {
     let serverCount = cluster.apiServers.count
+    // Only another API server can remove the endpoint, and the mean depends on their number.
     guard cluster.isControlPlaneComplete, serverCount > 1 else { return .unknown }
     let allUseLeases = cluster.invocations(of: .apiServer).allSatisfy { invocation in
       invocation.text("endpoint-reconciler-type", default: "lease").value == "lease"
@@ -88,6 +89,7 @@ extension Assessment {
     // Any controller manager may be the leader, so all must have the same settings.
     let managers = cluster.invocations(of: .controllerManager)
     let gracePeriods = managers.map { graceSeconds(of: $0, default: defaultGrace) }
+    // A grace period below the renewal interval runs out even on a healthy node.
     guard let grace = commonValue(gracePeriods), grace >= renewInterval else { return .unknown }
     let monitorPeriods = managers.map {
       Self.seconds(ofFlag: "node-monitor-period", in: $0, default: 5)
@@ -151,8 +153,8 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// The installer whose defaults apply to the components. A unit or a pod shows every flag that
-  /// its installer has set.
+  /// The installer whose defaults apply to the components. It is `nil` if the input has a unit or a
+  /// pod, which shows every flag that its installer has set.
   private var installerWithDefaults: ManagingTool? {
     flagSets.contains(where: \.isInstalledConfig) ? nil : managingTool
   }

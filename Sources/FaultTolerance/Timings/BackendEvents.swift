@@ -7,8 +7,8 @@ extension Assessment {
   var backendEvents: [TimelineEvent] {
     let checks = backendChecks
     if checks.isEmpty {
-      // Without a proxy, clients reach only the API server of the endpoint's node or the VIP's
-      // holder. If neither is known, there may be a proxy that is not in the input.
+      // No known load balancer fails over between API servers, so a known path has no such events.
+      // An unknown path may have a proxy that is not in the input, whose time is reported as unknown.
       let isPathKnown =
         !model.clientPath.knownBalancers(in: cluster).isEmpty || cluster.endpointNode != nil
       if isPathKnown { return [] }
@@ -65,6 +65,7 @@ extension Assessment {
       let sameServer = serversThatCanFailUnnoticed.filter { $0.name == server.name }
       return (element: server, unless: sameServer.map(onlyListedMember))
     }
+    // The loss of a node takes its member down too, which suppresses the server's trigger above.
     if !serversThatCanFailUnnoticed.isEmpty { droppedTriggers += nodeTriggers }
 
     let keptTriggers = serversThatCanFailUnnoticed.map { server -> TimelineEvent.Trigger in

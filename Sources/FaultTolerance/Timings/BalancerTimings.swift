@@ -11,6 +11,7 @@ extension Assessment {
 
       let enabledBackends = balancer.listedBackends.filter { !$0.fact.isDisabled }
       if enabledBackends.isEmpty {
+        // With no backend to override it, the load balancer's own check applies.
         checks.append(balancer.check)
       } else {
         for backend in enabledBackends { checks.append(balancer.check(of: backend)) }
@@ -53,6 +54,7 @@ extension Assessment {
     if hasTalosVIP { return talosVIPFailover }
 
     // The time depends on the backups' priorities, which one keepalived config does not show.
+    // kube-vip has no priorities, so one manifest is enough.
     if vipHolders.count == 1, vipHolders[0].kubeVIP == nil { return .unknown }
 
     // A machine without a config of its own is assumed to be like the others.
@@ -67,7 +69,8 @@ extension Assessment {
     let leaseSeconds = 60.0
     let renewIntervalSeconds = 20.0
 
-    // If the holder was also etcd's leader, the next leader restarts the lease.
+    // At best, the holder fails just before a renewal. At worst it was also etcd's leader, and the
+    // next leader restarts the lease.
     let longestElection = timing(.etcdElection).latestSeconds
     return FailoverTime(
       earliestSeconds: leaseSeconds - renewIntervalSeconds,
@@ -104,7 +107,7 @@ extension VRRPInstance {
     let interval = Double(milliseconds) / 1000
 
     // The skew lets the backup with the highest priority go first. It is (256 − priority) / 256 of
-    // a second in VRRPv2, and of an interval in VRRPv3.
+    // a second in VRRPv2, and of an interval in VRRPv3. Only VRRPv2 compares its peers' intervals.
     let isVersion2 = comparesIntervals
     let maxSkew = isVersion2 ? 1 : interval
     let skew = healthyPriority.value.map { priority in
@@ -123,7 +126,10 @@ extension KubeVIPFact {
   /// and announced the VIP.
   fileprivate var takeover: FailoverTime {
     // In ARP mode it holds the election even without `vip_leaderelection` (pkg/manager/worker/arp.go).
-    let holdsElection = electsLeader.value == true || usesBGP.value == false
+    let usesARP = usesBGP.value == false
+    let holdsElection = electsLeader.value == true || usesARP
+
+    // client-go rejects a retry period that is not positive, or not shorter than the lease.
     guard holdsElection,
       let lease = lease.value.map(Double.init),
       let retry = retryPeriod.value.map(Double.init), lease > retry, retry > 0

@@ -58,7 +58,8 @@ extension Cluster {
 
   /// Returns the timings that apply to a member unless its flags set them: etcd's or the installer's.
   private func etcdDefaults(of member: Invocation) -> EtcdTiming.Defaults {
-    // A unit or a pod shows every flag that its installer has set.
+    // A unit or a pod shows every flag that its installer has set, so etcd's defaults apply to the
+    // rest. If some flags are unreadable, the installer's value may be among them.
     let showsEveryFlag = member.layers.contains { flagSets[$0].isInstalledConfig }
     if showsEveryFlag, !hidesElectionTimeout(member) { return .etcd }
 
@@ -73,7 +74,8 @@ extension Cluster {
       heartbeatMilliseconds: timing.heartbeat.value ?? defaults.heartbeat,
       electionMilliseconds: timing.election.value ?? defaults.election)
 
-    // Some inputs list only a part of the flags, and haplan knows no value for the others.
+    // Some inputs list only a part of the flags, and haplan knows no value for the others. An
+    // installer's default is known to apply then, but etcd's own is only an assumption.
     let lacksValue = timing.heartbeat.value == nil || timing.election.value == nil
     election?.isAssumed = lacksValue && defaults == .etcd
     return election

@@ -79,7 +79,8 @@ package struct FailoverModel {
       waits.etcdElection = elections?.map(\.latestSeconds).max() ?? 0
     }
 
-    // The standby's API server keeps sending requests to that member if it lists it.
+    // The standby's API server keeps sending requests to that member if it lists it. This wait
+    // counts only if the input states the shared failure.
     waits.includesDeadMember = listsSeveralMembers && sharedFailure == .stated
 
     if componentsUsingEndpoint.contains(component) {
@@ -113,6 +114,7 @@ package struct FailoverModel {
       stalls.append(.healthCheck(detectionMilliseconds: detections.max()))
     }
 
+    // A webhook that fails open lets a renewal through, but only after its timeout.
     let webhooks = cluster.failOpenWebhooks(delaying: .leases)
     if !webhooks.isEmpty {
       let delay = webhooks.map(\.timeoutSeconds).reduce(0, +)
@@ -132,9 +134,11 @@ package struct FailoverModel {
 
   /// Returns whether the loss of a listed etcd member can restart a leader that has these timings.
   package func memberLossMayRestartLeader(with timings: LeaseTimings) -> Bool {
+    // An API server that lists one member goes down with it, instead of stalling.
     guard listsSeveralMembers else { return false }
 
-    // etcd gives up on a request after 5 s plus two election timeouts (`ReqTimeout`).
+    // etcd gives up on a request after 5 s plus two election timeouts (`ReqTimeout`). An unknown
+    // timeout is assumed to be the longest that etcd accepts.
     let electionMilliseconds =
       elections?.map(\.timeoutMilliseconds).max() ?? EtcdTiming.maximumElectionTimeout
     let etcdTimeoutSeconds = 5 + 2 * Double(electionMilliseconds) / 1000
@@ -176,6 +180,7 @@ extension Cluster {
   /// The evidence that one failure can take down both a voting etcd member and a controller manager
   /// or scheduler, whose standby then has to wait for etcd too.
   fileprivate var failureSharedWithEtcd: SharedFailure {
+    // Unless etcd is known to be external, a member is assumed to be on a controller's node.
     guard placement(of: etcd) == .external else { return .stated }
 
     let controllerNodes = (controllerManagers + schedulers).map(\.node).uniqued

@@ -60,7 +60,9 @@ enum PollDelay {
   /// Returns the probability density of the residual poll interval, which is the time from a random
   /// moment to the next poll. `time` must be between 0 and `maxInterval`.
   private static func density(_ time: Double) -> Double {
-    // Every interval lasts at least one period, and its jitter is uniform.
+    // The density is P(interval > time) / mean interval. Each interval longer than `time` has exactly
+    // one moment at which `time` remains, and one interval passes per `meanInterval` on average.
+    // Every interval lasts at least one period, and beyond that its jitter is uniform.
     let probabilityOfLongerInterval = time <= 1 ? 1 : (maxInterval - time) / maxJitter
     return probabilityOfLongerInterval / meanInterval
   }

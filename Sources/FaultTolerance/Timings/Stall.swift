@@ -57,7 +57,7 @@ package enum Stall: Sendable, Hashable {
   }
 
   /// Returns whether the stall is known to outlast a renew deadline in nanoseconds, so that a rule reports it.
-  /// `safeRenewSeconds` adds a margin to that.
+  /// `safeRenewSeconds` is never outlasted, and for most stalls includes a margin.
   package func outlasts(renewDeadline: Int64) -> Bool {
     switch self {
     case .etcdElection(let timeout):

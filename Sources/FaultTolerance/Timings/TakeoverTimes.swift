@@ -74,6 +74,7 @@ struct TakeoverTimes: Hashable {
     return remainingLease + quickestStandbyDelay
   }
 
-  /// The time between the leader's last action and a standby's first.
+  /// The time between the leader's last action and a standby's first. After its last renewal, a leader
+  /// acts for one retry period plus the renew deadline, while a standby waits for the whole lease.
   var marginSeconds: Double { recordedLeaseSeconds - renewSeconds - retrySeconds }
 }

@@ -208,6 +208,8 @@ extension Assessment {
     let afterNodeLoss = notReadyAndEvictionEvents(
       takeoverSeconds: takeover(of: .controllerManager).latestSeconds,
       triggers: triggers(onLossOf: controlPlaneNodes))
+
+    // A worker's loss causes no takeover. If a control-plane node is down too, the events above apply.
     let afterWorkerLoss = notReadyAndEvictionEvents(
       takeoverSeconds: 0,
       triggers: triggers(onLossOf: webhookWorkers, unlessDown: controlPlaneNodes))
