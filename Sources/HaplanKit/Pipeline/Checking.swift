@@ -202,7 +202,8 @@ package enum Checking {
     var review = SuppressionReview(files: files) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
-    guard !review.isEmpty else { return [] }
+    let hasSuppressions = !review.isEmpty
+    guard hasSuppressions else { return [] }
     findings = review.filter(findings, of: reading.models.map(\.identity))
 
     func severity(of rule: RuleMetadata, in file: FileID) -> Severity? {
@@ -215,12 +216,14 @@ package enum Checking {
     let pathsWithProblems = Set(reading.problems.map(\.path))
     let isOfStoppedCluster = reading.stoppedClusterTest()
     func couldReport(ruleNamed name: String, in file: FileID) -> Bool {
+      // A file with an input problem may not have been read in full.
       let path = reading.file(file)?.path ?? ""
       guard let rule = Catalog.rule(named: name), !pathsWithProblems.contains(path) else {
         return false
       }
       // A single failure domain is permitted in this run, but `--profile prod` needs the suppression.
       if rule.about.tradeoff == .fewDomains, singleDomainFiles.contains(file) { return false }
+      // An outage or a component that fails to start hides the cluster's other findings.
       return settings.isEnabled(rule.about, in: file) && !isOfStoppedCluster(file)
     }
 

@@ -34,7 +34,7 @@ struct ClusterChecker: Sendable {
     rules = canSkipDisabledRules ? catalog.filter { settings.isEnabled($0.about) } : catalog
 
     if reading.isUnrendered {
-      // Templates are not linted, but their verdict must meet the requirements.
+      // Every input is a template. Those are not linted, but their verdict must meet the requirements.
       rulesAfterStartup = rules.filter { $0.about.category == .requirements }
     } else {
       rulesAfterStartup = rules.without(StartupFailures.rules)
@@ -71,6 +71,7 @@ struct ClusterChecker: Sendable {
       view.examples = reading.templates.checked
 
       let findings = run(rules.filter { $0.about.category == .loadBalancer }, in: view)
+      // The template alone does not show how many machines there are, or where they run.
       return CheckedCluster(view, findings: findings.filter { !$0.concernsTopology }, report: nil)
     }
   }
@@ -81,6 +82,7 @@ struct ClusterChecker: Sendable {
   ///   - index: The position of the cluster in `reading.models`.
   ///   - findsFix: Whether to run the slow search for a topology change, if the cluster needs one.
   private func check(_ cluster: Cluster, at index: Int, findsFix: Bool) -> CheckedCluster {
+    // These startup rules found nothing while the cluster was read, and need not run again.
     let silentRules = reading.silentRules[index]
     let assessment = Assessment(cluster, rules: adviceCheck)
     let profile = settings.profile(of: cluster)

@@ -22,7 +22,8 @@ package struct DirectoryWriter {
   /// The paths that `write` creates.
   package var paths: [String] { files.map { "\(path)/\($0.path)" } }
 
-  /// Writes the files. Unless `overwriting` is set, throws if one exists with different contents.
+  /// Writes the files, and records the directory's other files in `others`. Throws if a file exists
+  /// with different contents, unless it is writable and `overwriting` is set.
   package mutating func write(overwriting: Bool) throws(Refusal) {
     do throws(System.Failure) {
       guard let kind = System.kind(of: path) else { return try createDirectory() }
@@ -82,10 +83,11 @@ package struct DirectoryWriter {
     return conflicts
   }
 
-  /// Creates the directory with all of its files in one atomic step.
+  /// Creates the directory with all of its files in one atomic step: the files are written to a
+  /// staging directory, which is then renamed to `path`.
   private func createDirectory() throws(System.Failure) {
-    try System.makeDirectory(path) { directory throws(System.Failure) in
-      for file in files { try Self.write(file, in: directory) }
+    try System.makeDirectory(path) { stagingDirectory throws(System.Failure) in
+      for file in files { try Self.write(file, in: stagingDirectory) }
     }
   }
 

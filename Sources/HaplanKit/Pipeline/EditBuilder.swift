@@ -6,6 +6,10 @@ internal import Rules
 internal import Syntax
 
 /// Converts a rule's abstract changes into text edits in the format of the affected file.
+///
+/// A fix may have to make up a value, such as the address of a new machine. That value gets a mark,
+/// so that `check` warns until the user replaces it. A mark is a comment such as
+/// `# replace: c with a real zone`, or else the prefix `replace-this-` on the value.
 struct EditBuilder {
   let cluster: Cluster
   let files: [SourceFile]
@@ -55,6 +59,7 @@ struct EditBuilder {
 
     // Offsets in a filtered dump or a rendered template do not apply to the original file.
     if edits.contains(where: { files[$0.span.file]?.isVerbatim == false }) { return [] }
+    // Edits that overlap contradict each other, unless they are deletions, which are merged.
     return edits.withoutOverlap ?? []
   }
 
@@ -77,22 +82,25 @@ struct EditBuilder {
   }
 
   /// Returns the addresses and DNS names that are already marked as made up in the cluster's files, and
-  /// that the edits write again.
+  /// that the edits write again. The copies have to be replaced too, so they need marks as well.
   private func placeholders(copiedBy edits: [TextEdit]) -> [MadeUpValue] {
     let markedValues = cluster.stated.marks.compactMap(\.madeUpValue).uniqued
     return markedValues.filter { value in
       let isAddressOrDNSName = value.text.hasSubstring(".")
-      let isOwnMark = value.text.hasPrefix(MadeUpValue.prefix)
-      return isAddressOrDNSName && !isOwnMark && edits.contains(where: value.isWritten)
+      // A copy of a `replace-this-` name is already marked by that prefix.
+      let hasMarkPrefix = value.text.hasPrefix(MadeUpValue.prefix)
+      return isAddressOrDNSName && !hasMarkPrefix && edits.contains(where: value.isWritten)
     }
   }
 
-  /// Returns the edits for one change, or `nil` if the format of its file cannot express it.
+  /// Returns the edits for one change, or `nil` if the format of its file cannot express it, or if it
+  /// refers to a flag set, a load balancer or a file that does not exist.
   private func edits(of change: Change) -> [TextEdit]? {
     switch change {
     case .setFlag(let flagSetIndex, let name, let value):
       guard cluster.flagSets.indices.contains(flagSetIndex) else { return nil }
       let flagSet = cluster.flagSets[flagSetIndex]
+      // A flag set can span several files, so edit the one that has the flag or would get it.
       let location = flagSet.flag(name)?.valueSpan ?? insertionPoint(in: flagSet)
       guard let file = files[location.file] else { return nil }
       return FlagEditing.set(name, to: value, in: flagSet, file: file)
@@ -138,13 +146,15 @@ struct EditBuilder {
     return edits
   }
 
-  /// Returns the location for a new flag: next to similar fields, or else at the flag set's anchor.
-  /// For a unit, that is the unit file, even if other flags come from environment files.
+  /// Returns a location in the file that gets a new flag. That is usually the flag set's anchor: for a
+  /// unit, the unit file, even if other flags come from environment files.
   private func insertionPoint(in set: FlagSet) -> Span {
     guard case .namedFields = set.style else { return set.anchor }
 
-    // A flag whose name and value share one span has no field of its own to follow.
-    let lastField = set.flags.last { $0.nameSpan != $0.valueSpan }
-    return lastField?.valueSpan ?? set.anchor
+    // Named fields, such as kubespray variables, can be in several files, so a new one joins the last.
+    // A default or implied flag has no field, so its name and value share a borrowed span, such as
+    // the anchor.
+    let lastWrittenField = set.flags.last { $0.nameSpan != $0.valueSpan }
+    return lastWrittenField?.valueSpan ?? set.anchor
   }
 }

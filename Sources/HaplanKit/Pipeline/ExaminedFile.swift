@@ -80,6 +80,8 @@ final class ExaminedFile {
     if let encryptedSpan {
       result.template = InputProblem("this file is encrypted; decrypt it first", encryptedSpan)
     }
+
+    // The remaining signs of a template are guesses, so they do not apply to a file that the user named.
     if result.isRecognized, !isNamed, result.template == nil,
       let templateSpan = templateLocation(result)
     {
@@ -124,7 +126,8 @@ final class ExaminedFile {
     var page = Formats.readPage(input, result)
     guard isFallback else { return page }
 
-    // Commands alone are only a how-to, and a node that is named by a placeholder does not exist.
+    // Commands alone are only a how-to, unlike output of a running cluster or a whole cluster's config.
+    // A node that is named by a placeholder does not exist.
     page.parts.removeAll { part in
       let isHowTo = !result.isRecognized && !part.isLive && !part.isWhole
       return isHowTo || part.nodes.contains { Placeholder.isUnknown($0.name) }
@@ -137,7 +140,8 @@ final class ExaminedFile {
   /// Returns the location at which sops encryption kept the file from being read, if any.
   private func encryptedLocation(_ result: ReadResult) -> Span? {
     guard result.isRecognized, input.contains("ENC[AES256_GCM") else { return nil }
-    if result.parts.isEmpty { return file.span.emptyStart }
+    let yieldsNoFacts = result.parts.isEmpty
+    if yieldsNoFacts { return file.span.emptyStart }
 
     // A partly encrypted file is usable, unless a format has a problem with an encrypted value.
     return result.problems.compactMap(\.span).first { Self.isEncrypted($0, in: file) }
@@ -175,8 +179,10 @@ final class ExaminedFile {
       if let line = TemplateScan.line(of: problemSpan, in: input.file) { return line }
     }
 
-    // A placeholder for the node count also marks a template, unless the file is needed as it is.
-    return isFallback || isDeclared ? nil : result.blankCount
+    // Placeholders for both the cluster's name and its node count also show a template. Such a file
+    // can still be read, so it is used if there is nothing better or `clusters` lists it.
+    let nodeCountPlaceholder = result.blankCount
+    return isFallback || isDeclared ? nil : nodeCountPlaceholder
   }
 
   /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a

@@ -84,6 +84,7 @@ final class FileCache: @unchecked Sendable {
   /// - Parameter input: The index of the input. It is `nil` for a file that is read while no input
   ///   is, and so waits for none.
   func withCompanions<Result>(of input: Int?, _ read: (any Companions) -> Result) -> Result {
+    // No input comes before the first, so index 0 never waits for its turn.
     guard let input else { return read(CompanionFiles(cache: self, input: 0)) }
 
     let result = read(
@@ -142,7 +143,8 @@ final class FileCache: @unchecked Sendable {
     return add(path, bytes)
   }
 
-  /// Adds a rendered template on behalf of the input with this index. No path leads to it.
+  /// Adds a rendered template on behalf of the input with this index. It stays out of `byPath`, so
+  /// that a lookup of `path` never returns the rendered text.
   fileprivate func add(_ origin: TemplateOrigin, at path: String, for input: Int) -> FileID {
     pthread_mutex_lock(lock)
     defer { pthread_mutex_unlock(lock) }
@@ -153,7 +155,7 @@ final class FileCache: @unchecked Sendable {
     return id
   }
 
-  /// Returns the contents of a path, from `texts` or from disk.
+  /// Returns the contents of a path from `texts`, or else from `tree`, normalized to UTF-8 text.
   func bytes(of path: String) throws(System.Failure) -> [UInt8] {
     if let text = texts[path] { return text }
     if isClosed { throw System.Failure(message: "is not one of the generated files") }
@@ -163,7 +165,8 @@ final class FileCache: @unchecked Sendable {
     return TextEncoding.utf8(bytes) ?? bytes
   }
 
-  /// Adds a file with the next ID. No input may be read concurrently.
+  /// Adds a file with the next ID. This method does not take the lock: while inputs are being read in
+  /// parallel, the caller must hold it and have waited for its turn.
   func add(_ path: String, _ bytes: [UInt8]) -> SourceFile {
     let file = SourceFile(id: FileID(UInt32(files.count)), path: path, bytes: bytes)
     byPath[path] = files.count

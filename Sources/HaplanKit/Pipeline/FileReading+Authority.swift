@@ -28,14 +28,17 @@ extension FileReading {
   private static func isDocumentation(_ input: FormatInput, result: ReadResult, below root: String)
     -> Bool
   {
-    let isProse = input.isPage || PathClassifier.isNote(input.file.name)
-    if isProse { return true }
-    if isGenericInstallScript(result.parts) || definesJobs(input) || isShellNotes(input.file) {
+    let isProseByName = input.isPage || PathClassifier.isNote(input.file.name)
+    if isProseByName { return true }
+    if isGenericInstallScript(result.parts) || definesJobs(input) || isCommandCheatSheet(input.file)
+    {
       return true
     }
 
+    // The remaining tests tell a record of config from the config itself, so they apply only if a
+    // format has found some in the file.
     guard result.isRecognized else { return false }
-    if isPlainTextNote(input, parts: result.parts, below: root) { return true }
+    if isHowToOrSavedOutput(input, parts: result.parts, below: root) { return true }
     // A log or a Compose file may show a state that no longer exists.
     return Formats.isTransient(input)
   }
@@ -51,8 +54,8 @@ extension FileReading {
     }
   }
 
-  /// Returns whether a text file is a how-to, or past output that was saved with the docs.
-  private static func isPlainTextNote(
+  /// Returns whether a `.txt`, `.log` or `.out` file is a how-to, or past output that was saved with the docs.
+  private static func isHowToOrSavedOutput(
     _ input: FormatInput, parts: [ClusterFragment], below root: String
   ) -> Bool {
     let path = input.file.path
@@ -84,6 +87,7 @@ extension FileReading {
     let isTemplate = result.template != nil
     let isEmptyInventory =
       !parts.isEmpty && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
+    // A template's hosts may appear only once it is rendered.
     if isEmptyInventory, !isTemplate { return true }
 
     // KubeKey names every new config `config-sample.yaml`, so that name does not mark an example.
@@ -94,6 +98,7 @@ extension FileReading {
 
   /// Returns whether a component's command follows a shell prompt, as it does in a transcript.
   private static func followsPrompt(_ part: ClusterFragment, in file: SourceFile) -> Bool {
+    // A live command line comes from a process listing, so nobody typed it.
     let isWrittenCommand = part.format == .commandLine && !part.isLive
     guard isWrittenCommand, part.anchor.file == file.id else { return false }
 
@@ -103,8 +108,9 @@ extension FileReading {
     }
   }
 
-  /// Returns whether a file without an extension or a shebang holds notes with shell commands.
-  private static func isShellNotes(_ file: SourceFile) -> Bool {
+  /// Returns whether a file lists setup commands for a person to type. It has neither an extension
+  /// nor a shebang, so it is not a script.
+  private static func isCommandCheatSheet(_ file: SourceFile) -> Bool {
     if file.name.hasSubstring(".") || file.bytes.starts(with: "#!".utf8) { return false }
     return file.lines.contains { line in
       let text = file.bytes[line]
@@ -121,6 +127,8 @@ extension FileReading {
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {
     if PathClassifier.isPipeline(input.file.path) { return true }
+
+    // Elsewhere, a job matters only if it embeds a script that writes config with a heredoc.
     let embedsScript = input.hasHeredoc && !input.isShellScript
     guard embedsScript else { return false }
 

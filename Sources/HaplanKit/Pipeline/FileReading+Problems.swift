@@ -93,6 +93,7 @@ extension FileReading {
   static func problemOfPastedError(_ input: FormatInput) -> InputProblem? {
     let name = input.file.name.inLowercase
     let isYAMLOrJSON = [".yaml", ".yml", ".json"].contains(where: name.hasSuffix)
+    // Such a file is meant as config, even if it quotes an error.
     if isYAMLOrJSON { return nil }
 
     if let error = input.file.knownError() {
@@ -126,8 +127,8 @@ extension FileReading {
     return isHaplanKind && root["spec"] != nil ? kind.span : nil
   }
 
-  /// Returns whether a file is probably meant to be YAML or JSON, based on its name or an
-  /// `apiVersion` key.
+  /// Returns whether a file is probably meant to be YAML or JSON, because it has such an extension,
+  /// no extension, or an `apiVersion` key. Source code never is, although it may embed a manifest.
   private static func looksLikeDocument(_ input: FormatInput) -> Bool {
     let name = input.file.name.inLowercase
     if SourceCodeDetector.isName(input.file.name) { return false }

@@ -148,10 +148,12 @@ struct FileReading: Sendable {
     let objectReader = ObjectReader(examined.input)
     objects = objectReader.objects
     objectProblems = objectReader.problems
+    // In the config of a k3s or RKE2 server, a join address is a server's rather than an agent's.
     let isK3sConfig = result.parts.contains { $0.format == .k3s }
     clients = ClientReader.clients(in: examined.input, startsServer: isK3sConfig)
 
-    if limit == .sample, !examined.isNamed { demotePlaceholderProblems() }
+    let isScannedExample = limit == .sample && !examined.isNamed
+    if isScannedExample { demotePlaceholderProblems() }
   }
 
   /// Returns a document for a fragment of this file, with no more authority than the file has.
@@ -174,6 +176,7 @@ struct FileReading: Sendable {
     case .pastedError(let error):
       markUnsupported(withNextStep: error)
     case .unsupported where skipCause == .mergedInventory:
+      // The file is part of an Ansible inventory directory, and is read only through its main file.
       markUnsupported(withNextStep: AnsibleInventoryFormat.problem(ofMergedFile: file))
     case .unsupported:
       markUnsupported(input)
@@ -220,6 +223,7 @@ struct FileReading: Sendable {
   /// Reports a file that has too many API clients, at the client that exceeds the limit, and drops
   /// that client.
   private mutating func limitClients() {
+    // The reader stops at one client over the limit, so only the last can be in excess.
     guard clients.count > ClientReader.maxClients, let excessClient = clients.popLast() else {
       return
     }

@@ -35,9 +35,13 @@ extension Reading {
     }
   }
 
-  /// Returns the callbacks through which an `Assessment` runs the rules under this run's settings, for
-  /// example to verify that a proposed change causes no error.
+  /// Returns the callbacks through which an `Assessment` runs the rules, which its module cannot import.
+  ///
+  /// `run` and `onlyNotesCrash` predict what `check` reports, for example after a proposed change, so
+  /// they use this run's rule selection and severities. `provesOutage` rates the evidence that a cluster
+  /// is down. Ignoring a rule does not weaken that evidence, so it runs all rules at default severity.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
+    // Advice must not give a new machine a name that the files already use.
     let usedNames = UsedNames { [files] id in
       guard let file = files[id] else { return [] }
       return Self.possibleHostNames(in: file)
@@ -49,6 +53,7 @@ extension Reading {
       usedNames: usedNames,
       provesOutage: { assessment in
         let view = makeView(of: assessment, settings: settings)
+        // An example gets at most a warning, and so proves no outage.
         view.examples = examples
         // An input problem fails the run by itself.
         return hasProblems || Self.hasErrorAtDefaultSeverity(view)

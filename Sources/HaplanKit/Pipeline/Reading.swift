@@ -53,6 +53,7 @@ package struct Reading: Sendable {
   }
   /// The number of inputs that were read, had problems, or were skipped.
   package var fileCount: Int { inputProblems.fileCount }
+  /// Whether every input was skipped as a template or an encrypted file.
   var isUnrendered: Bool { inputProblems.isUnrendered }
 
   /// The described clusters, followed by the incomplete ones.
@@ -135,7 +136,8 @@ package struct Reading: Sendable {
       || ByteSearch.contains("\"nodeName\":", in: file.bytes)
   }
 
-  /// Whether every input is a well-formed file that is not control-plane config.
+  /// Whether every input is a well-formed file that is not control-plane config. A file whose problem
+  /// gives a next step, such as a pasted error message, does not count as one.
   package var isUnsupported: Bool {
     !inputs.isEmpty
       && inputs.allSatisfy {

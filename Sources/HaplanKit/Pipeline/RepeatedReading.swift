@@ -30,6 +30,7 @@ package struct RepeatedReading {
   /// Records that time has passed since the last reading, so that its files and pipes confirm nothing
   /// until their contents change.
   package mutating func startAttempt() {
+    // A queried input is fetched anew for each reading, so it is current even if it has not changed.
     for input in lastList.inputs where input.freshness != .queried {
       outdatedContents[input.file.path] = input.file.bytes
     }

@@ -7,6 +7,7 @@ struct RequirementTally {
   private(set) var unprovenCount = 0
   /// The number of other requirements, if `select` has turned off the rule that checks them.
   private(set) var deselectedCount = 0
+  /// The scope of each requirement that is met only within limits.
   private(set) var limitedScopes: [RequirementOutcome.Scope] = []
   /// One notice for each `--select` or `select` that turns requirements off.
   private(set) var notices: [String] = []

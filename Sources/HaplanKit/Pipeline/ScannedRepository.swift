@@ -25,6 +25,7 @@ struct ScannedRepository: InventorySurroundings {
     let playbooks = yamlFiles.filter(Self.mayBePlaybook)
     guard !playbooks.isEmpty else { return }
 
+    // The path alone can also match a template or a playbook, and neither one makes a project.
     let inventories = inputs.filter { file in
       PathClassifier.isInventory(file.path) && !PathClassifier.isInTemplateDirectory(file.path)
         && !Self.mayBePlaybook(file)

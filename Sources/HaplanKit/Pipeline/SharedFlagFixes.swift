@@ -6,7 +6,8 @@ package import Syntax
 /// Decides where a fix goes if several clusters share the flag that it sets.
 ///
 /// A fault that they all have is fixed where it is written. Any other fix moves into the faulty
-/// cluster's own entry, or else becomes help.
+/// cluster's own entry, or else becomes help. A cluster's own entry is its part of a file that
+/// describes several clusters. It inherits the rest, such as a `defaults` section.
 struct SharedFlagFixes {
   private let reading: Reading
   private let clustersByName: [String: Cluster]
@@ -65,6 +66,8 @@ struct SharedFlagFixes {
 
   /// Returns the finding with fixes that change only the clusters that have its fault.
   private func confined(_ finding: Finding) -> Finding {
+    // A finding without a cluster is about the text itself, so every cluster that reads it has the
+    // fault. A cluster that shares no file has no flags in common with another.
     guard let name = finding.cluster, let cluster = clustersByName[name] else { return finding }
 
     var result = finding
@@ -82,7 +85,8 @@ struct SharedFlagFixes {
       if !fix.edits.isEmpty {
         result.fixes.append(fix)
       } else if isPreferredFix {
-        // No override is possible, so the user has to make the change.
+        // No override is possible, so the user has to make the change. A finding has only one help
+        // text, so an alternative fix without an override is dropped.
         result.help = "\(fix.title), but only for \(cluster.name)"
         result.notes.append("these settings are shared with \(Words.few(bystanders.sorted()))")
       }
@@ -94,6 +98,7 @@ struct SharedFlagFixes {
   private func bystanders(of fix: Finding.FixEdits, for finding: Finding, in cluster: Cluster)
     -> Set<String>
   {
+    // A fix without edits changes nothing, and only its abstract changes show which flags it sets.
     guard !fix.edits.isEmpty, let changes = fix.origin?.changes else { return [] }
 
     let changedClusters = Set(changes.flatMap { clusters(affectedBy: $0, in: cluster) })
@@ -112,7 +117,13 @@ struct SharedFlagFixes {
   /// flag is edited where it is written.
   private func clusters(affectedBy change: Change, in cluster: Cluster) -> Set<String> {
     switch change {
-    case .addLeaseTimings, .changeBalancer, .replaceText: return []
+    case .addLeaseTimings:
+      // The timings go into the cluster's own entry, never into the defaults. If another cluster
+      // merges that entry through a YAML anchor, `BystanderGuard` rejects the edit during `--fix`.
+      return []
+    case .changeBalancer, .replaceText:
+      // These changes name no flag to look up, so only `BystanderGuard` checks their reach.
+      return []
     case .removeFlag(let flagSetIndex, let name), .setFlag(let flagSetIndex, let name, _):
       let flagSet = cluster.flagSets[flagSetIndex]
       if let existingFlag = flagSet.flag(name) { return clusters(using: existingFlag) }
@@ -149,7 +160,8 @@ struct SharedFlagFixes {
   /// Returns the edits that make a fix in the cluster's own entry of a shared spec, or none if that
   /// is not possible.
   private func overridingEdits(of fix: Finding.FixEdits, in cluster: Cluster) -> [TextEdit] {
-    // An override can give a flag another value, but cannot remove it.
+    // An override can give a flag another value, but cannot remove it. Only a spec or a description
+    // has an entry to put it in.
     guard let origin = fix.origin, origin.changes.allSatisfy(\.setsFlag),
       let anchor = cluster.spec(stating: fix.edits.first?.span)?.anchor
     else { return [] }
