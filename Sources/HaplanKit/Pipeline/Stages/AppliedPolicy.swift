@@ -44,6 +44,7 @@ struct AppliedPolicy {
   }
 
   /// Gives each model its chosen profile, and the requirements of its configs and of the command line.
+  /// A cluster that `scope` exempts gets only the profile and a notice.
   private mutating func addRequirementsAndProfiles(
     flagRequirements: [Requirements], scope: PolicyScope
   ) {
@@ -51,6 +52,7 @@ struct AppliedPolicy {
     for (index, model) in models.all.enumerated() {
       // The incomplete models follow the clusters in `all`.
       let isIncomplete = index >= models.clusters.count
+      // Beside a real cluster, an incomplete example or kind cluster gets no policy and no notice.
       if isIncomplete, !scope.covers(incomplete: model) { continue }
 
       var requirements = configuredRequirements(of: model) + flagRequirements
@@ -117,6 +119,7 @@ struct AppliedPolicy {
 
   /// Reports overrides that match no cluster, because a mistyped path would disable a policy silently.
   private mutating func noteIdleOverrides(_ options: Options) {
+    // The finder only makes paths absolute here, and looks for no config.
     var finder = ConfigurationFinder(.none)
     let scannedPaths = options.paths.isEmpty ? ["."] : options.paths
     let scannedRoots = scannedPaths.map { finder.absolute($0) }
@@ -130,6 +133,7 @@ struct AppliedPolicy {
       }
       guard wasFullyScanned else { continue }
 
+      // An override's patterns are relative to the directory of its config.
       let relativePaths = clusterPaths.compactMap(configuration.below)
       for entry in configuration.overrides where !relativePaths.contains(where: entry.matches) {
         let patterns = entry.paths.joined(separator: ", ")
@@ -149,7 +153,8 @@ extension Cluster {
     var stated = stated
     stated.failureRates = FailureRates(
       classes: rates.merging(ownClassRates, uniquingKeysWith: { given, _ in given }),
-      elements: ownElementRates.filter { name, _ in rates[name] == nil })
+      // The rate of a single machine or zone would override the given rate for its type.
+      elements: ownElementRates.filter { type, _ in rates[type] == nil })
     // The variant that assumes defaults for missing facts needs the same rates.
     return with(supposed: { $0.assuming(rates) }, stated: stated)
   }

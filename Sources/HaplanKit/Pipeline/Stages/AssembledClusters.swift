@@ -49,6 +49,7 @@ struct AssembledClusters {
     let clusters = assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
     let incompleteClusters = assembly.incompleteClusters.filter { !MachineLimit.isExceeded(by: $0) }
     models = ClusterModels(
+      // Flags each cluster that is only the unedited spec from `haplan init`.
       clusters: clusters.map { StarterSpec.marking($0, files: files) },
       incompleteClusters: incompleteClusters)
   }
@@ -79,6 +80,7 @@ struct AssembledClusters {
   {
     readings.compactMap { reading in
       let hasObjectsOrClients = !reading.objects.isEmpty || !reading.clients.isEmpty
+      // A file is not in use if it was skipped, or is an example or a backup without documents.
       guard hasObjectsOrClients, reading.isInUse else { return nil }
 
       let isFullyExcluded = reading.documents.isEmpty && excludedFiles.contains(reading.file.id)
@@ -97,6 +99,7 @@ struct AssembledClusters {
     let namedAttachments = attachments(of: readings).withRelevantObjects.filter(\.isNamed)
     let namedFiles = Set(namedAttachments.map(\.file.id))
     for (index, reading) in readings.enumerated() where namedFiles.contains(reading.file.id) {
+      // A document needs a location: that of the first webhook, or else of the first invalid value.
       let anchor = reading.objects.webhooks.first?.name.span ?? reading.objectProblems.first?.span
       guard let anchor else { continue }
 

@@ -12,7 +12,8 @@ struct CheckedStartup: Sendable {
   /// For each model, the `StartupFailures` rules that found nothing.
   let silentRules: [[any Rule.Type]]
 
-  /// Runs the startup rules on every model, in parallel.
+  /// Adds certificate expiry and etcd's disk quota to every model, and runs the startup rules on the
+  /// models in parallel.
   ///
   /// - Parameter webhooks: The models of the webhooks that belong to no cluster, to which no policy applies.
   init(
@@ -29,7 +30,7 @@ struct CheckedStartup: Sendable {
       cluster.withUpkeepDependencies(at: time, isRequested: options.asOf != nil)
     }
 
-    // No component reads a template as it is, so the startup rules count as passed.
+    // If every input is a template, no component reads them as they are, so the rules count as passed.
     if problems.isUnrendered {
       models = uncheckedModels.replacing(with: clusters)
       silentRules = Array(repeating: StartupFailures.rules, count: clusters.count)

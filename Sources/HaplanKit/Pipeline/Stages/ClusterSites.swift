@@ -38,7 +38,8 @@ struct ClusterSites {
   private var finder = ConfigurationFinder(.none)
 
   /// Returns the models, each with its `ClusterSite`: where the user can state more facts about it, and
-  /// which arguments pass it to another command.
+  /// which arguments pass it to another command. Also prunes `uncheckedGroups`, the inventory groups
+  /// that may be the control plane of yet another cluster.
   static func addingSites(
     to models: ClusterModels, outcomes: FileOutcomes, configurations: [FileID: Configuration],
     list: InputList, files: [SourceFile], options: Options
@@ -65,7 +66,9 @@ struct ClusterSites {
 
       var site = sites.site(of: cluster)
       site.input = sites.commandInput(for: cluster, isOnlyCluster: isOnlyCluster, options: options)
+      // The error of a failed `live:` query belongs to the run, and does not identify a cluster.
       if isOnlyCluster { site.queryError = list.queryError }
+      // A scan may include a file that defines the missing VIP in a form that is not evaluated.
       if site.isScanned, lacksSharedLoadBalancer(cluster) {
         site.holder = holders.holder(of: cluster)
       }
@@ -81,10 +84,11 @@ struct ClusterSites {
     return HostTable(nodes.flatMap { node in [node.name] + node.addresses.map(\.value) })
   }
 
-  /// Returns whether no input states a load balancer for the cluster, other than a proxy on each node.
+  /// Returns whether no input lists all of the cluster's load balancers, or the list has none other than
+  /// a proxy on each node.
   private static func lacksSharedLoadBalancer(_ cluster: Cluster) -> Bool {
-    cluster.stated.balancersStatedAt == nil
-      || cluster.balancers.allSatisfy { $0.kind == .nodeLocal }
+    let hasCompleteList = cluster.stated.balancersStatedAt != nil
+    return !hasCompleteList || cluster.balancers.allSatisfy { $0.kind == .nodeLocal }
   }
 
   /// Returns the arguments with which another command reads this cluster and no other.
@@ -94,9 +98,11 @@ struct ClusterSites {
     var input = options.commandInput
     if !isOnlyCluster {
       input.paths = ownPaths(of: cluster)
-      // Without the rest of the scan, these paths might not be grouped into one cluster again.
+      // Several paths need `--merge`: passed by name, they may be checked separately, and `migrate`
+      // would read the second one as its target.
       input.merges = input.paths.count > 1
     } else if input.paths.isEmpty, options.collectors.isEmpty {
+      // With no paths, `--ssh` or `--from-command`, this run scanned the current directory.
       input.paths = ["."]
     }
     return input
@@ -108,10 +114,12 @@ struct ClusterSites {
       guard Self.contributesToCluster(input, disposition: outcomes.dispositions[input.file.id])
       else { continue }
 
+      // A document's anchor is the location of its facts, which may be in another file.
       let filesWithFacts = Set(input.documents.map(\.part.anchor.file) + [input.file.id])
       for file in filesWithFacts { inputs[file, default: []].append(Input(input)) }
     }
 
+    // A file is `inactive` if another one configures the same component on the same node.
     for input in outcomes.inputs where !input.documents.isEmpty {
       guard let disposition = outcomes.dispositions[input.file.id], disposition.rule == .inactive,
         let supersedingPath = disposition.supersededBy
@@ -137,11 +145,13 @@ struct ClusterSites {
   /// Returns whether an input has documents, objects or clients of its own that a model uses.
   private static func contributesToCluster(_ input: FileReading, disposition: Disposition?) -> Bool
   {
+    // The other outcomes are `superseded` and `ignored`.
     let isUsed = [.member, .shared, .fragment].contains(disposition?.outcome)
     guard isUsed else { return false }
     if !input.documents.isEmpty { return true }
 
     let hasObjectsOrClients = !input.objects.isEmpty || !input.clients.isEmpty
+    // A template that a playbook applies is read through its inventory, and is no input of its own.
     return hasObjectsOrClients && disposition?.rule != .ansibleTemplate
   }
 
@@ -152,6 +162,7 @@ struct ClusterSites {
   }
 
   /// Returns the paths that select one cluster among several, with directories where those are shorter.
+  /// Falls back to the plain file paths if a template among them has no directory to replace it.
   private func ownPaths(of cluster: Cluster) -> [String] {
     let clusterInputs = inputs(of: cluster)
     return paths(of: clusterInputs, allowsRoot: false) ?? clusterInputs.map(\.file.path)
@@ -168,7 +179,8 @@ struct ClusterSites {
 
   /// Returns the place where the user can state more facts: the cluster's spec, its entry in
   /// `.haplan.yaml`, or else a new entry if one can list exactly this cluster's files. The result is
-  /// `.shared` if no entry can separate this cluster from others. Only the cache in `finder` is mutated.
+  /// `.mergedSpec` if an entry cannot list the inputs at all, and `.shared` if no entry can separate
+  /// this cluster from others. Only the cache in `finder` is mutated.
   private mutating func home(of cluster: Cluster, inputs: [Input]) -> ClusterSite.Home {
     if let path = specPath(of: cluster, among: inputs) { return .spec(path: path) }
     if let entry = existingEntry(for: cluster) { return .entry(entry) }
@@ -200,6 +212,7 @@ struct ClusterSites {
       let spec = inputs.first(where: { $0.documents.contains { $0.part.format == .haplan } })
     else { return nil }
 
+    // haplan's keys do not belong among the variables of Ansible, Helm or Terraform.
     let belongsToAnotherTool =
       cluster.stated.isDescription && PathClassifier.holdsAnotherToolsVariables(spec.file.path)
     return belongsToAnotherTool ? nil : spec.file.path
@@ -210,12 +223,14 @@ struct ClusterSites {
   private func otherClustersToDeclare(with cluster: Cluster, sharing clusterInputs: [Input])
     -> [ClusterSite.Neighbor]?
   {
+    // Only a file with documents describes clusters. One with just webhooks or clients does not count.
     let sharedInput = clusterInputs.first { input in
       let belongsToOneCluster = clustersByInput[input.file.id]?.count == 1
       return !input.documents.isEmpty && !belongsToOneCluster
     }
     guard let sharedInput else { return [] }
 
+    // Entries that list the same file can differ only in the inventory groups that they select.
     func isDefinedByInventoryGroups(_ cluster: Cluster) -> Bool {
       cluster.stated.countSource?.groups != nil && inputs(of: cluster).count == 1
     }
@@ -234,15 +249,19 @@ struct ClusterSites {
     let index = Int(input.file.id.rawValue)
     // A file that is not in the list was read from disk along with another input.
     guard list.inputs.indices.contains(index) else { return true }
+    // The other inputs come from a query, a command or a pipe.
     return list.inputs[index].freshness == .stored
   }
 
   /// Returns the absolute paths for a new entry, or `nil` if no paths select only these inputs.
+  ///
+  /// - Parameter firstInput: The input whose config receives the entry, as in `newEntry`.
   private mutating func entryPaths(of inputs: [Input], firstInput: Input) -> [String]? {
     // List the files that these inputs supersede too, or they would become clusters of their own.
     let listed = inputs + inputs.flatMap { supersededInputs[$0.file.path] ?? [] }
 
-    // The entry may list the scanned directory itself, unless that is the config's own directory.
+    // The scanned directory can stand for the cluster, unless the config is in it: listing `.` would
+    // assign the whole repository to this cluster. A new config usually goes there, so the same applies.
     var allowsRoot = false
     if let root = firstInput.origin.root, let configuration = configurations[firstInput.file.id] {
       allowsRoot = configuration.directory != finder.absolute(root)
@@ -273,6 +292,7 @@ struct ClusterSites {
 
   /// Makes absolute paths relative to a directory. Those outside it stay absolute.
   private mutating func relativePaths(_ paths: [String], to directory: String) -> [String] {
+    // The directory of a config at the root of the file system is empty.
     let base = finder.absolute(directory.isEmpty ? "/" : directory)
     return paths.map { path in
       if path == base { return "." }
@@ -305,10 +325,12 @@ struct ClusterSites {
       inputCounts[directory, default: 0] += 1
     }
 
+    // Only a scanned input has a root, and `fileCounts` is complete only within a scanned directory.
     func canReplace(_ input: Input, with directory: String) -> Bool {
       let holdsNoOtherFile = inputCounts[directory] == fileCounts[directory]
       guard let root = input.origin.root, holdsNoOtherFile else { return false }
 
+      // The paths from a scan of `.` have no `./` prefix.
       let isBelowRoot = root == "." ? directory != "." : directory.hasPrefix(root + "/")
       // A template needs a directory. Other files get one only if that shortens the list.
       if input.isTemplate { return isBelowRoot || directory == root }

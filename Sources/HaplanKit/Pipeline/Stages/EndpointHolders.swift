@@ -63,8 +63,10 @@ struct EndpointHolders {
 
   /// Returns whether a cluster has a use for a VIP, but none of its own files configures one.
   private static func needsHolder(_ cluster: Cluster) -> Bool {
+    // A spec states its load balancers itself.
     let isOnlySpec = cluster.formats == [.haplan]
-    guard !isOnlySpec, cluster.controlPlaneNodes.count > 1, cluster.endpointNode == nil else {
+    let endpointIsNodeAddress = cluster.endpointNode != nil
+    guard !isOnlySpec, cluster.controlPlaneNodes.count > 1, !endpointIsNodeAddress else {
       return false
     }
 
@@ -139,6 +141,7 @@ struct EndpointHolders {
 
   /// Returns whether a file mentions a VIP or a load balancer, and is one that the user deploys.
   private static func mayDefineVIP(_ file: SourceFile) -> Bool {
+    // haplan renders these files itself, so the user has no such line to look at.
     let isRenderedTemplate = file.origin != nil
     if isRenderedTemplate { return false }
 
@@ -146,6 +149,7 @@ struct EndpointHolders {
     let markers: [StaticString] = ["vip", "VIP", "irtual", "floating_ip", "LoadBalancer"]
     guard markers.contains(where: { ByteSearch.contains($0, in: file.bytes) }) else { return false }
 
+    // Docs, `.haplan.yaml` and examples are not deployed.
     return !PathName.isPage(file.path) && !ConfigurationFinder.isName(file.name)
       && !PathClassifier.isSample(file.path, below: ".")
   }

@@ -5,6 +5,9 @@ internal import Reporting
 internal import Syntax
 
 /// The one outcome of each file, decided from what reading, selection and assembly found.
+///
+/// A file is "named" if the user passed it by name, and "recognized" unless its status is `unrelated`.
+/// A "companion" is read together with another input, as group_vars are with an inventory.
 struct FileOutcomes: Sendable {
   /// The files that remain inputs, each with its final status and problems.
   private(set) var inputs: [FileReading] = []
@@ -62,7 +65,8 @@ struct FileOutcomes: Sendable {
 
     let clusterFiles = Set(clusters.flatMap(\.files))
     for exclusion in selected.exclusions + assembly.exclusions {
-      // Terraform that yields its machines to another file may still place them.
+      // If another file lists the machines, Terraform is excluded but may still give their failure
+      // domains. It is then among a cluster's files, although assembly gave it no role.
       let givesPlacement =
         exclusion.disposition.rule == .terraformCount && clusterFiles.contains(exclusion.file)
         && assembly.dispositions[exclusion.file] == nil
@@ -91,10 +95,13 @@ struct FileOutcomes: Sendable {
   /// Returns whether a scan recognized files, but they yield no model and nothing else explains why.
   private func foundOnlyFilesWithoutFacts(_ assembled: AssembledClusters) -> Bool {
     let recognized = inputs.filter(\.isRecognized)
-    guard !recognized.isEmpty, assembled.models.all.isEmpty,
-      assembled.assembly.objects.unplaced.isEmpty
-    else { return false }
+    // Webhooks outside any cluster are checked too, so they count as a result.
+    let hasUnplacedWebhooks = !assembled.assembly.objects.unplaced.isEmpty
+    guard !recognized.isEmpty, assembled.models.all.isEmpty, !hasUnplacedWebhooks else {
+      return false
+    }
 
+    // Skipped files, excluded documents, notes and problems are all reported elsewhere.
     let hasNothingToReport = recognized.allSatisfy { input in
       input.origin != .named && input.status == .read && input.documents.isEmpty
         && input.notes.isEmpty && input.problems.isEmpty
@@ -108,8 +115,8 @@ struct FileOutcomes: Sendable {
   /// The rules for files that turn out to configure something other than a control plane.
   private static let belongsElsewhere: [AssemblyRule?] = [.unrelatedEtcd, .unrelatedVIP, .kubelet]
 
-  /// Keeps a file as an input and records its role, unless it configures something other than a
-  /// control plane.
+  /// Keeps a file as an input, unless it configures something other than a control plane. Also records
+  /// the role of a skipped file, and adds the file to `lintedOnly` or `unplacedClients` if it belongs there.
   private mutating func add(_ reading: FileReading, usage: Usage) {
     let id = reading.file.id
     let disposition = dispositions[id]
@@ -120,27 +127,29 @@ struct FileOutcomes: Sendable {
       lintedOnly.append((path: reading.file.path, rule: disposition.rule))
     }
 
-    // A skipped file is ignored, unless it is a template that was read with an inventory.
     if usage.templates.contains(id) {
+      // The template was skipped on its own, but a cluster uses it, which outranks any earlier role.
       dispositions[id] = Disposition(.member, .ansibleTemplate)
     } else if let skipRule = reading.skipRule, disposition == nil {
       dispositions[id] = Disposition(.ignored, skipRule)
     }
 
-    // The user passed such a file for its clients, and needs to know that they were not checked.
-    let hasOnlyUnplacedClients = usage.assembly.clientFiles[id] == false
-    if hasOnlyUnplacedClients, reading.origin == .named, !reading.isRecognized {
+    // A named file with nothing else to read was passed for its clients, so the user needs to know
+    // that they were not checked.
+    if usage.hasOnlyUnplacedClients(id), reading.origin == .named, !reading.isRecognized {
       unplacedClients.append(reading.file)
     }
   }
 
-  /// Records the templates that are checked outside any cluster, and returns them with their earlier status.
+  /// Marks as read the load balancer templates that are checked outside any cluster, and returns them
+  /// with their earlier status.
   mutating func record(checked templates: Set<FileID>) -> [FileReading] {
     guard !templates.isEmpty else { return [] }
 
     let earlierReadings = inputs.filter { templates.contains($0.file.id) }
     for index in inputs.indices where templates.contains(inputs[index].file.id) {
       inputs[index].status = .read
+      // A file with documents already has its role from assembly.
       if inputs[index].documents.isEmpty {
         dispositions[inputs[index].file.id] = Disposition(.fragment, .loadBalancerOnly)
       }
@@ -148,7 +157,8 @@ struct FileOutcomes: Sendable {
     return earlierReadings
   }
 
-  /// The files that only illustrate a cluster.
+  /// The files that only illustrate a cluster: examples and docs, whose facts are trusted no more than
+  /// a sample's.
   var examples: Set<FileID> { Set(inputs.lazy.filter { $0.limit <= .sample }.map(\.file.id)) }
 
   /// Returns the problems of the recognized inputs, each with the path of the file that it is in.
@@ -218,11 +228,21 @@ private struct Usage {
     return Set(skipped.map(\.file.id)).intersection(ansibleClusters.flatMap(\.files))
   }
 
-  /// Returns a file with its final status and problems. A file in no supported format still counts as
-  /// read if assembly used its objects or clients.
+  /// Returns whether any API client in a file joined a cluster.
+  private func hasPlacedClient(_ id: FileID) -> Bool { assembly.clientFiles[id] == true }
+
+  /// Returns whether assembly tried to place a file's API clients, and none joined a cluster.
+  func hasOnlyUnplacedClients(_ id: FileID) -> Bool {
+    // A file has no entry if it has no clients, is excluded, or is only linted.
+    assembly.clientFiles[id] == false
+  }
+
+  /// Returns a file with its final documents, status and problems. A file in no supported format still
+  /// counts as read if assembly used its objects or clients.
   func finalized(_ reading: FileReading, disposition: Disposition?) -> FileReading {
     var result = reading
     let id = reading.file.id
+    // Documents gain the objects, such as webhooks, that assembly attached to them.
     result.documents = assembly.objects.adding(to: reading.documents) ?? reading.documents
 
     // A file of clients needs no format of its own if other files describe a cluster.
@@ -231,6 +251,7 @@ private struct Usage {
     let objectsJoinedCluster = assembly.objects.files.contains(id)
 
     if let exceededLimit = assembly.objects.problems[id] {
+      // There are too many webhooks. Only a recognized file has its problems reported.
       result.status = .read
       result.problems = [exceededLimit]
     } else if objectsJoinedCluster {
@@ -239,8 +260,9 @@ private struct Usage {
       result.status = .read
       result.problems = (formatProblems + reading.objectProblems).uniqued
     } else if hasOnlyClients || reading.status == .unrelated {
-      let isUsed = unplacedWebhookFiles.contains(id) || assembly.clientFiles[id] == true
+      let isUsed = unplacedWebhookFiles.contains(id) || hasPlacedClient(id)
       result.status = isUsed ? .read : .unrelated
+      // Drop the problem of the unsupported format. Unplaced clients get a notice instead.
       if hasOnlyClients { result.problems = [] }
     } else if templates.contains(id) {
       result.status = .read

@@ -10,7 +10,8 @@ extension FileOutcomes {
   func notices(of assembly: Assembly) -> [Notice] {
     var notices = assembly.objects.notices
     notices += ignoredFileNotices
-    notices += Notices.lines(for: exclusions) { file in assembly.dispositions[file] != nil }
+    // If assembly gave a file a role, the notice says that only part of it was ignored.
+    notices += Notices.lines(for: exclusions, isUsed: { assembly.dispositions[$0] != nil })
     notices += assembly.notices
     if let notice = Notices.line(forLintedOnly: lintedOnly) { notices.append(notice) }
 
@@ -19,6 +20,7 @@ extension FileOutcomes {
       notices.append(Notice("ignored \(paths): the client's address is in no single cluster"))
     }
 
+    // Skipped files, and unused examples and backups, are not worth a format's notices.
     let formatMessages = inputs.filter(\.isInUse).flatMap(\.notices)
     notices += formatMessages.uniqued.map { Notice($0) }
 
@@ -66,17 +68,19 @@ extension FileOutcomes {
     return notices
   }
 
-  /// Returns the notice for the files that `.haplan.yaml` lists under `clusters`, but that have no facts.
+  /// Returns one notice for the files that `.haplan.yaml` lists under `clusters`, but that were not
+  /// recognized as control-plane config.
   func notices(forListed declarations: Declarations) -> [Notice] {
-    // A companion, such as a file of variables, contributes its facts through another file.
+    // A companion is read with another input, as group_vars are with an inventory. It is not
+    // recognized on its own, but is in use, so listing it is no mistake.
     let companions = Set(inputs.flatMap(\.readWith))
-    let unread = inputs.filter { input in
+    let unrecognized = inputs.filter { input in
       let isListed = declarations.uses[input.file.id]?.isListed == true
       return isListed && !input.isRecognized && !companions.contains(input.file.id)
     }
-    guard !unread.isEmpty else { return [] }
+    guard !unrecognized.isEmpty else { return [] }
 
-    let paths = Notices.list(unread.map(\.file.path))
+    let paths = Notices.list(unrecognized.map(\.file.path))
     return [Notice("found no control-plane config in \(paths), listed under `clusters`")]
   }
 
@@ -85,12 +89,14 @@ extension FileOutcomes {
     var hints: [String] = []
     let hasModels = !models.clusters.isEmpty || !models.incompleteClusters.isEmpty
     if hasModels {
+      // A possible agent may be missing from the node count of a model.
       if let agentHint { hints.append(agentHint) }
     } else if let input = inputs.first(where: { !$0.notes.isEmpty }) {
       // A note about skipped content may explain why nothing was found.
       hints.append("\(input.file.path): \(input.notes[0])")
     }
 
+    // An inventory may explain why there is no verdict. Certificates need a cluster to belong to.
     if models.clusters.isEmpty {
       if let inventoryHint { hints.append(inventoryHint) }
     } else if let certificateHint {
@@ -103,6 +109,7 @@ extension FileOutcomes {
 
   /// The scanned files that were not checked, although they may describe a cluster.
   var possibleClusters: [FileReading] {
+    // `nearMiss` is the reason why such a file was not checked.
     let nearMisses = inputs.filter { $0.nearMiss != nil && $0.isInUse }
     if nearMisses.isEmpty { return [] }
 
@@ -111,7 +118,8 @@ extension FileOutcomes {
     return nearMisses.filter { !companions.contains($0.file.id) }
   }
 
-  /// Names the unused certificates whose file name appears in a flag.
+  /// Names the certificates whose file name appears in a flag, but that were read neither on their own
+  /// nor as a companion of another input.
   private var certificateHint: String? {
     let certificates = inputs.filter { input in
       !input.isRecognized && input.isInUse
@@ -142,7 +150,7 @@ extension FileOutcomes {
       + "to confirm, add the output of `kubectl get nodes`"
   }
 
-  /// Names the Ansible inventories that have no known control-plane group, with the line that declares one.
+  /// Names the Ansible inventories that have no known control-plane group, and says how to declare one.
   private var inventoryHint: String? {
     let inventories = UngroupedInventory.all(in: inputs)
     guard let first = inventories.first else { return nil }
@@ -157,13 +165,15 @@ extension FileOutcomes {
       + "`\(first.declaration)` to .haplan.yaml"
   }
 
-  /// Names a scanned file whose webhooks or encryption providers are lost to a damaged syntax.
+  /// Returns a hint if a file mentions a `…WebhookConfiguration` or an `EncryptionConfiguration`, but
+  /// was passed over because its syntax is damaged.
   private static func damageHint(for reading: FileReading) -> String? {
-    // This runs for every file, so one search for the common part of both kinds comes first.
-    guard !reading.isRecognized, reading.limit > .sample,
-      reading.file.bytes.contains("Configuration")
-    else { return nil }
+    // A recognized file reports its own problems, and examples and docs are never deployed.
+    let isExampleOrDocs = reading.limit <= .sample
+    guard !reading.isRecognized, !isExampleOrDocs else { return nil }
 
+    // This runs for most files of a scan, so one search for the suffix of the two kinds comes first.
+    guard reading.file.bytes.contains("Configuration") else { return nil }
     let input = FormatInput(reading.file)
     guard input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration") else {
       return nil
@@ -176,7 +186,8 @@ extension FileOutcomes {
     if let problem = FileReading.problemOfUnsupported(input) {
       return "skipped \(reading.file.path): \(problem.message)"
     }
-    // YAML does not treat a no-break space as indentation, so the file can parse and lose its webhooks.
+    // YAML does not treat a no-break space as whitespace, so the file can parse and lose its keys.
+    // If any webhook was read, the file was not skipped. Encryption providers get no such test.
     if input.contains("\u{A0}"), reading.objects.webhooks.isEmpty {
       return "skipped \(reading.file.path): it contains a no-break space (U+00A0)"
     }

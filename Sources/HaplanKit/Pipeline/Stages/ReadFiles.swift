@@ -33,6 +33,7 @@ struct ReadFiles {
       declarableInputs, cache: cache, isClosed: isClosed || !list.tree.isOnDisk)
     declared = declarations.clusters
 
+    // `declarations` covers only the config files themselves, so add the config of each input.
     var configurationsByFile = declarations.configurations
     for input in list.inputs where configurationsByFile[input.file.id] == nil {
       configurationsByFile[input.file.id] = input.configuration
@@ -53,6 +54,7 @@ struct ReadFiles {
 
   /// Gives the documents of each running cluster the kubeconfig context that they were read from.
   private mutating func recordContexts(from list: InputList) {
+    // The output of a `live:` query counts as a named input.
     for index in readings.indices where readings[index].origin == .named {
       guard let context = list.sources[readings[index].file.path].context else { continue }
       readings[index].updateDocuments { $0.context = context }
@@ -122,7 +124,8 @@ struct ReadFiles {
     guard hasNoConfig else { return }
     notices.append(Notice("found no control-plane or load balancer config on \(hostName)"))
 
-    // Another file may list this host as a load balancer, and needs its state to check that.
+    // Another file may list this host as a load balancer, and needs its state to check that. It is not
+    // known which one does, so the first document of every file gets the state.
     for index in readings.indices where !readings[index].documents.isEmpty {
       readings[index].documents[0].blankHosts[nodeName] = state
     }

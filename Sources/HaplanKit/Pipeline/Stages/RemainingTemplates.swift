@@ -25,10 +25,15 @@ struct RemainingTemplates: Sendable {
     _ inputs: [FileReading], besides assembled: ClusterModels, isUnrendered: Bool,
     cache: FileCache
   ) {
-    // Examples and backups are never deployed.
-    let scanned = inputs.filter { $0.origin != .named && $0.limit > .sample && $0.backup == nil }
+    // Examples, docs and backups are never deployed.
+    let scanned = inputs.filter { input in
+      let isExampleOrDocs = input.limit <= .sample
+      return input.origin != .named && !isExampleOrDocs && input.backup == nil
+    }
+    // A file with documents is checked as part of a model, unless every input is a template.
     let uncheckedInputs = scanned.filter { $0.documents.isEmpty || isUnrendered }
     let balancerTemplates = uncheckedInputs.flatMap(Self.loadBalancerTemplates)
+    // These are the units, manifests and config files that set a component's flags.
     let componentTemplates = scanned.filter { input in
       input.skipRule == .template && input.unrendered.contains { $0.part.startsComponent }
     }
@@ -41,7 +46,8 @@ struct RemainingTemplates: Sendable {
       unchecked.append((template, inventory: Self.nearest(to: input.file, among: inventories)))
     }
 
-    // A template from which a load balancer was already read is checked with its cluster.
+    // A template from which a load balancer was already read is checked with its cluster. `source`
+    // maps a location in a rendering back to its template.
     let files = cache.files
     let balancers = isUnrendered ? [] : inputs.flatMap(\.documents).flatMap(\.part.balancers)
     let usedSpans = Self.spans(of: balancers).map(files.source)

@@ -27,6 +27,7 @@ struct SelectedFiles {
     let recognizedFiles = Set(read.readings.filter(\.isRecognized).map(\.file.id))
     exclusions = selection.exclusions.filter { recognizedFiles.contains($0.file) }
     readings = read.readings.compactMap { reading in
+      // A file that is excluded as a whole has no entry.
       guard let selectedDocuments = selection.documents[reading.file.id] else { return nil }
       var reading = reading
       reading.documents = selectedDocuments
@@ -53,8 +54,8 @@ struct SelectedFiles {
     }
   }
 
-  /// Removes the descriptions that another file refers to, such as a file of variables. They describe
-  /// no cluster of their own.
+  /// Removes the files that were read as a free-form description of a cluster, but that another input
+  /// refers to, such as a file of variables. They describe no cluster of their own.
   private mutating func removeCompanionDescriptions() {
     let companions = readings.companions
     readings.removeAll { reading in
@@ -84,17 +85,20 @@ struct SelectedFiles {
 
   /// A notice that the results are about examples from the docs, if no other file has facts.
   private var examplesNotice: Notice? {
-    guard let example = readings.first(where: Self.isExampleInDocs) else { return nil }
+    guard let example = readings.first(where: Self.isGuideWithFacts) else { return nil }
 
-    let hasRealConfig = readings.contains { $0.limit > .sample && !$0.documents.isEmpty }
+    let hasRealConfig = readings.contains { !Self.isExampleOrDocs($0) && !$0.documents.isEmpty }
     if hasRealConfig { return nil }
     return Notice(
       "checked examples such as \(example.file.path), because no other config was found")
   }
 
+  /// Returns whether a file's path or content limits the trust in its facts to that of a sample, or less.
+  private static func isExampleOrDocs(_ reading: FileReading) -> Bool { reading.limit <= .sample }
+
   /// Returns whether a scanned file has facts, but is part of a guide or is a page other than a README.
-  private static func isExampleInDocs(_ reading: FileReading) -> Bool {
-    guard !reading.documents.isEmpty, reading.limit <= .sample, let root = reading.origin.root
+  private static func isGuideWithFacts(_ reading: FileReading) -> Bool {
+    guard !reading.documents.isEmpty, isExampleOrDocs(reading), let root = reading.origin.root
     else { return false }
 
     let name = reading.file.name
@@ -111,6 +115,7 @@ struct SelectedFiles {
       file.documents = reading.documents
       file.templateDocuments = reading.unrendered
       file.backup = reading.backup
+      // A spec or a description that failed to read still stands for a whole cluster.
       file.isBrokenCluster =
         reading.isOwnFormat && reading.documents.isEmpty && !reading.problems.isEmpty
       file.overridingUnit = overrides[reading.file.path]

@@ -44,6 +44,7 @@ enum UnrelatedFiles {
     let isEmptyDotfile = reading.file.bytes.isEmpty && name.hasPrefix(".")
     if SourceCodeDetector.isName(name) || isEmptyDotfile { return true }
 
+    // A file that was read or has another problem is not ignored. Only an unsupported format can be.
     guard case .unsupported(let isWellFormed) = reading.status else { return false }
     let ownDirectory = directory(of: reading)
     if isWellFormed {
@@ -56,6 +57,7 @@ enum UnrelatedFiles {
     // Any other file that is named like control-plane config remains a problem.
     if ConfigFileHeuristics.isName(name) { return false }
 
+    // A recursive glob also matches files above and below the directory of real config.
     let mayBePassedInBulk =
       isFromScript || configDirectories.contains { areNested($0, ownDirectory) }
     // A syntax error may hide real config, but is normal in a template or a file without an extension.
