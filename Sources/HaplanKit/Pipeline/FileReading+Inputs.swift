@@ -28,7 +28,7 @@ extension FileReading {
     if uses.isEmpty {
       readTopLevelReadme(&readings, cache: cache)
       readPagesIfAlone(&readings, cache: cache)
-      readBlankClustersIfAlone(&readings, cache: cache)
+      readWantedClusterTemplates(&readings, cache: cache)
     }
     return readings
   }
@@ -106,11 +106,26 @@ extension FileReading {
     }
   }
 
-  /// Reads Cluster API templates as clusters, if the scan found no others that they would crowd out.
-  private static func readBlankClustersIfAlone(_ readings: inout [FileReading], cache: FileCache) {
-    guard readings.allSatisfy(\.documents.isEmpty) else { return }
-    for index in readings.indices
-    where readings[index].unrendered.contains(where: { $0.part.format == .clusterAPI }) {
+  /// Reads a Cluster API template as a cluster if a spec lists it under `sources`, or if the scan found
+  /// no other cluster that it would crowd out.
+  private static func readWantedClusterTemplates(_ readings: inout [FileReading], cache: FileCache)
+  {
+    let templateIndices = readings.indices.filter { index in
+      readings[index].unrendered.contains { $0.part.format == .clusterAPI }
+    }
+    if templateIndices.isEmpty { return }
+
+    let foundNoCluster = readings.allSatisfy(\.documents.isEmpty)
+    var listedPaths: Set<String> = []
+    for reading in readings {
+      for entry in reading.documents.flatMap(\.part.sources) {
+        let path = entry.path(besides: reading.file.path)
+        listedPaths.formUnion([path] + cache.paths(below: path))
+      }
+    }
+
+    for index in templateIndices
+    where foundNoCluster || listedPaths.contains(readings[index].file.path) {
       rereadAsFallback(&readings[index], cache: cache)
     }
   }
