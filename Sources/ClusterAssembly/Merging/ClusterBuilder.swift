@@ -109,7 +109,12 @@ struct ClusterBuilder {
 
     facts.declaration = declaration
     if facts.declaration?.nodesInFiles == nil { facts.declaration?.nodesInFiles = seenNodeCount }
-    if !facts.hasKubeletsOnOneMachine { facts.clients += kubeletClients }
+    if facts.hasKubeletsOnOneMachine {
+      // `kubeletPath` stands for all kubelets, so that their dependence on one machine is one finding.
+      facts.kubeletVerifiedHosts = kubeletClients.compactMap(\.verifiedHost).uniqued
+    } else {
+      facts.clients += kubeletClients
+    }
     return facts
   }
 

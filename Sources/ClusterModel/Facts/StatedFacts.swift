@@ -64,6 +64,8 @@ public struct StatedFacts: Sendable {
   @Boxed public var kubeletServer: Located<String>?
   /// Whether the kubelet verifies that the serving certificate is valid for that address.
   public var kubeletVerifiesServer = false
+  /// The hosts against which the kubelets verify the serving certificate, if `clients` omits the kubelets.
+  public var kubeletVerifiedHosts: [String] = []
   /// The clients that have their own address for the API.
   public var clients: [APIClient] = []
   /// The addresses of machines and VIPs that are written with a prefix length.

@@ -20,7 +20,8 @@ extension Cluster {
 
   /// The hosts against which some client verifies the serving certificates, with `clientHost` first.
   public var verifiedHosts: [String] {
-    ([clientHost] + stated.clients.map(\.verifiedHost)).compactMap(\.self).uniqued
+    let hosts = ([clientHost] + stated.clients.map(\.verifiedHost)).compactMap(\.self)
+    return (hosts + stated.kubeletVerifiedHosts).uniqued
   }
 
   /// The serving certificates that are not valid for `clientHost`.
@@ -230,7 +231,7 @@ extension Cluster {
 
 extension APIClient {
   /// The host against which the client verifies the serving certificate, if it does.
-  fileprivate var verifiedHost: String? {
+  public var verifiedHost: String? {
     verifiesAddress ? servers.first.map { HostName.addressKey($0.value) } : nil
   }
 }
