@@ -12,7 +12,7 @@ struct EditLog {
   private struct Item {
     var offset: Int
     /// The imperative, or the words after it if `fix` is set.
-    let text: String
+    var text: String
     let cluster: String?
     /// The index of the fix whose title the imperative starts with.
     var fix: Int?
@@ -110,19 +110,32 @@ struct EditLog {
     for key in flagKeys { setters[key] = titleIndex }
 
     guard let overriddenFix else { return index }
-    merge(values, intoFixAt: overriddenFix, isUnsafe: entry.isUnsafe)
+    merge(values, of: entry, intoFixAt: overriddenFix)
     return nil
   }
 
   /// Gives an earlier fix the flag values of a later one, so that its title has the final values.
-  private mutating func merge(_ values: [Finding.FlagValue], intoFixAt index: Int, isUnsafe: Bool) {
-    let unchanged = fixes[index].values.filter { old in !values.contains { $0.name == old.name } }
+  private mutating func merge(
+    _ values: [Finding.FlagValue], of entry: FixResult.Entry, intoFixAt index: Int
+  ) {
+    let earlier = fixes[index].values
+    let unchanged = earlier.filter { old in !values.contains { $0.name == old.name } }
     let finalValues = unchanged + values
     let settings = finalValues.map { "--\($0.name) to \($0.value)" }.uniqued
 
     fixes[index].values = finalValues
     fixes[index].entry.title = "set \(Words.listed(settings))"
-    if isUnsafe { fixes[index].entry.isUnsafe = true }
+    if entry.isUnsafe { fixes[index].entry.isUnsafe = true }
+
+    // If the later fix also edits another component, the line must not name only the first.
+    let hasNewOwner = values.contains { value in !earlier.contains { $0.owner == value.owner } }
+    guard hasNewOwner else { return }
+    if unchanged.isEmpty { fixes[index].entry.title = entry.title }
+    for (path, own) in items {
+      for position in own.indices where own[position].fix == index {
+        items[path]?[position].text = ""
+      }
+    }
   }
 
   /// Moves the items of a file to their offsets after a batch. If the batch removes a machine, a fix

@@ -16,6 +16,8 @@ package struct Fixer {
     case fix(unsafe: Bool)
     /// Applies the same fixes, and changes the topology as `improve` recommends.
     case improve(surviving: [Requirements.Survive], unsafe: Bool)
+    /// Applies the safe fixes of `improve` to a spec that already has the recommended topology.
+    case finishImprovement
     /// Adds a suppression comment above each finding's line. `selected` limits that to some rules or categories.
     case accept(reason: String, selected: Set<String> = [])
 

@@ -18,7 +18,11 @@ package struct ImprovedSpec {
       let improved = Self.improvedSpec(of: entry)
       let dropped = converted.droppedFacts(of: entry.assessment.cluster)
       notices += improved.notices + dropped.notices
-      appendFixed(dropped.comments + improved.yaml, clusterName: entry.name, options: options)
+      // A new topology may need other lease timings to keep meeting a limit on the takeover time.
+      let way: Fixer.Action =
+        if case .change = entry.answer { .finishImprovement } else { .fix(unsafe: false) }
+      appendFixed(
+        dropped.comments + improved.yaml, by: way, clusterName: entry.name, options: options)
     }
   }
 
@@ -46,9 +50,11 @@ package struct ImprovedSpec {
   }
 
   /// Appends a spec with its safe fixes applied, and a notice for each error that remains.
-  private mutating func appendFixed(_ yaml: String, clusterName: String, options: Options) {
+  private mutating func appendFixed(
+    _ yaml: String, by way: Fixer.Action, clusterName: String, options: Options
+  ) {
     let spec = SpecInput(Array(yaml.utf8), like: options)
-    let fixed = Fixer.fix(spec.list, options: spec.options, way: .fix(unsafe: false)) { _ in nil }
+    let fixed = Fixer.fix(spec.list, options: spec.options, way: way) { _ in nil }
 
     let failedRules = fixed.report.findings.filter { $0.severity == .error }.map(\.rule).uniqued
     notices += failedRules.map { rule in

@@ -114,6 +114,7 @@ struct RuleFixes {
     let allowsUnsafe: Bool
     switch way {
     case .accept: return nil
+    case .finishImprovement: allowsUnsafe = false
     case .fix(let unsafe), .improve(_, let unsafe): allowsUnsafe = unsafe
     }
 
@@ -138,8 +139,11 @@ struct RuleFixes {
   /// Returns whether the run is `improve`, and the fix completes a spec's `--etcd-servers` or meets
   /// a requirement. The user runs `improve` for such changes, so they need no `--unsafe-fixes`.
   private func isDesignChange(_ finding: Finding) -> Bool {
-    guard case .improve = way else { return false }
-    return finding.listsMembersInSpec || finding.rule == Catalog.unmetRequirement.name
+    switch way {
+    case .fix, .accept: false
+    case .improve, .finishImprovement:
+      finding.listsMembersInSpec || finding.rule == Catalog.unmetRequirement.name
+    }
   }
 
   /// Returns the key that identifies a fix after edits have moved it.

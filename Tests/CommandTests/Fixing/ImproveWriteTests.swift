@@ -49,6 +49,26 @@ import Testing
     #expect(!output.contains("promoted"), "\(output)")
   }
 
+  /// The new members are listed, which slows a takeover, and the scheduler's timings are invalid.
+  @Test func `the timings follow the new topology, and the log names both components`() throws {
+    try directory.write(
+      "c.yaml",
+      """
+      controlPlane:
+        zones: {a: 1, b: 1, c: 1}
+        scheduler: {flags: {leader-elect-lease-duration: 10s, leader-elect-renew-deadline: 15s}}
+      etcd: {topology: external, members: [{name: db1, domains: {zone: a}}]}
+      requirements: {survive: [1 machine], controllerTakeover: 30s}
+
+      """)
+    let spec = try run("improve", "-o", "yaml", "c.yaml")
+    #expect(spec.stdout.contains("250ms") && !spec.stderr.contains("still has"), "\(spec)")
+
+    let log = try run("improve", "--write", "c.yaml").stderr.replacing(/\s+/, with: " ")
+    #expect(log.contains("on every kube-controller-manager and kube-scheduler"), "\(log)")
+    #expect(!log.contains("for kube-scheduler"), "\(log)")
+  }
+
   @Test func `it writes what --diff prints, once, and --fix does not`() throws {
     try directory.write("c.yaml", Self.twoNodes)
     _ = try run("check", "--fix", "--unsafe-fixes", "c.yaml")
