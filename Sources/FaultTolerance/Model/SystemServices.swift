@@ -137,7 +137,6 @@ extension SystemModel {
   /// Records a service's failure condition in `failing`.
   ///
   /// - Parameters:
-  ///   - service: The service to record.
   ///   - unknownReason: The missing fact, if any. With one, only the best case is recorded.
   ///   - storeDown: The condition that one of the service's etcd clusters has lost quorum.
   ///   - componentsDown: The condition that the components that it needs are down or unreachable.
@@ -151,10 +150,12 @@ extension SystemModel {
       return
     }
 
-    // If the number of nodes is unknown, one that is not in the input may keep the service up.
-    let areNodesKnown = cluster.isControlPlaneComplete && service != .etcdQuorum
-    let certainlyDown = areNodesKnown ? serviceDown : storeDown
-    // No service survives the loss of the main etcd cluster, whatever else is unknown.
+    // If the number of nodes is unknown, one that is not in the input may keep the service up. Only
+    // lost quorum is then certain, as it is for quorum itself, which needs no component.
+    let countsComponents = cluster.isControlPlaneComplete && service != .etcdQuorum
+    let certainlyDown = countsComponents ? serviceDown : storeDown
+    // No service survives the loss of the main etcd cluster, whatever else is unknown. Quorum is
+    // recorded first, and until then its condition never holds.
     let bestCase = formulas.any(of: [certainlyDown, downCondition(of: .etcdQuorum)])
     failing[service] = .unknown(unknownReason, bestCase: bestCase)
   }

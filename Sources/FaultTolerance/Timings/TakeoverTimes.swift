@@ -46,24 +46,29 @@ struct TakeoverTimes: Hashable {
     return (latest * nanosecondsPerSecond).rounded() / nanosecondsPerSecond
   }
 
-  /// Returns the most seconds that a standby adds to the lease: until it has read the last renewal, and
-  /// from the expiry to its next poll.
+  /// Returns the most seconds that a standby adds to the lease. In order, it waits until it has read the
+  /// leader's last renewal, for the lease itself, and for its next poll. A dead etcd member or a load
+  /// balancer in its path delays those requests further.
   private func standbyDelay(after waits: TakeoverWaits) -> Double {
     // A standby polls every 1 to 2.2 retry periods (`JitterFactor`).
     let longestPoll = (1 + LeaseTimings.jitterFactor) * retrySeconds
 
-    // A read blocks while etcd has no leader. It times out after half the renew deadline or a
-    // second (resourcelock `NewFromKubeconfig`), and is then repeated one poll later.
+    // A read blocks while etcd has no leader, and times out after half the renew deadline, but at
+    // least a second (resourcelock `NewFromKubeconfig`). If the election ends before that, the poll
+    // and the election overlap. Otherwise the read fails, and is repeated one poll after the election.
     let requestTimeout = max(1, renewSeconds / 2)
     let election = waits.etcdElection
     let readOutlastsElection = election < requestTimeout
     let untilFirstRead = readOutlastsElection ? max(longestPoll, election) : election + longestPoll
 
-    // The last request to a dead member fails, and is also repeated one poll later.
+    // The standby's API server keeps sending requests to a dead member for a while. The last of them
+    // fails, and the standby repeats it one poll later.
     let deadMemberWait =
       waits.includesDeadMember ? Double(Stall.deadMemberSeconds) + longestPoll : 0
 
-    return untilFirstRead + longestPoll + deadMemberWait + waits.loadBalancer
+    let untilPollAfterExpiry = longestPoll
+    let untilConnectedToLiveServer = waits.loadBalancer
+    return untilFirstRead + untilPollAfterExpiry + deadMemberWait + untilConnectedToLiveServer
   }
 
   /// Returns the mean takeover time, over the moment of the crash and the standbys' poll times.

@@ -63,7 +63,7 @@ struct EditBuilder {
     return edits.withoutOverlap ?? []
   }
 
-  /// Returns the edits with a mark on each value that the user still has to replace.
+  /// Returns the edits with marks on the values that the user still has to replace, where the file allows.
   ///
   /// - Parameter madeUp: The values that the fix invents, such as the address of a new machine.
   private func marked(_ edits: [TextEdit], madeUp: [MadeUpValue]) -> [TextEdit] {
@@ -75,9 +75,11 @@ struct EditBuilder {
       let file = files[id]
     else { return edits }
 
+    // Only the invented values decide the form. A copied one is already marked where it came from.
     let marking = MadeUpMarking(file)
     if marking.canComment(edits, on: madeUp) { return marking.commenting(edits, on: valuesToMark) }
     // JSON and multiline strings cannot take a comment, so the name itself has to be the mark.
+    // A copied value gets no prefix, because it must stay equal to its original.
     return marking.prefixing(edits, names: madeUp)
   }
 

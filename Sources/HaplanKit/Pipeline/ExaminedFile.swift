@@ -71,8 +71,11 @@ final class ExaminedFile {
   /// Parses the file, and marks the result if the file is misencoded, encrypted or a template.
   private func read() -> (result: ReadResult, isEncrypted: Bool) {
     var result = readWithFormats()
+    // Names end up in runbooks, so they lose any credentials and may not have control characters.
     result.checkMachineNames()
+    // A documentation page may quote the `# replace:` comments of haplan without meaning them.
     if !input.isPage { result.markGeneratedPlaceholders(in: file) }
+    // A wrong encoding probably causes the other problems, so it is the only one to report.
     if let problem = relevantEncodingProblem(given: result) { result.problems = [problem] }
 
     // Like a template, an encrypted file needs another step before any component can read it.

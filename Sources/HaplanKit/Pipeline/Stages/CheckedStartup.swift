@@ -68,12 +68,13 @@ private struct StartupChecker: Sendable {
   let misreadSpans: [Span]
   let comparesDesigns: Bool
 
-  /// Returns the cluster with its startup failures recorded, and the rules that found nothing.
+  /// Returns the cluster with its startup failures and doubts recorded, and the rules that found nothing.
   func check(_ cluster: Cluster) -> (cluster: Cluster, silentRules: [any Rule.Type]) {
     let outcome = runRules(on: cluster)
     var checked = cluster.with(doubts: outcome.doubts)
     if !outcome.refused.isEmpty {
-      // A variant that assumes defaults for missing facts has its own invocations, so check it too.
+      // `supposed` is the same cluster with defaults for the missing facts. It has the same flags, so it
+      // fails only if this one does, but its invocations are its own and must be marked again.
       checked = checked.withStartupFailures(outcome.refused).with(supposed: { variant in
         variant.withStartupFailures(runRules(on: variant).refused)
       })

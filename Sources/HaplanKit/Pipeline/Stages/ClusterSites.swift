@@ -168,13 +168,14 @@ struct ClusterSites {
     return paths(of: clusterInputs, allowsRoot: false) ?? clusterInputs.map(\.file.path)
   }
 
-  /// Returns a cluster's site, without the arguments for other commands.
+  /// Returns how a cluster was found, and where the user can state more facts about it. The caller adds
+  /// the arguments for other commands. Only the cache in `finder` is mutated.
   private mutating func site(of cluster: Cluster) -> ClusterSite {
     let clusterInputs = inputs(of: cluster)
     let isScanned = clusterInputs.contains { $0.origin != .named }
+    let runUsesSSH = !list.hosts.isEmpty
     return ClusterSite(
-      home: home(of: cluster, inputs: clusterInputs), isScanned: isScanned,
-      hasHosts: !list.hosts.isEmpty)
+      home: home(of: cluster, inputs: clusterInputs), isScanned: isScanned, hasHosts: runUsesSSH)
   }
 
   /// Returns the place where the user can state more facts: the cluster's spec, its entry in

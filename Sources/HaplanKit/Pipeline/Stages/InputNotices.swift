@@ -6,7 +6,8 @@ internal import Syntax
 
 /// The notices that account for the files without a verdict.
 extension FileOutcomes {
-  /// Returns the notices about the files that assembly left out or placed on a guess, and about skipped ones.
+  /// Returns the notices on how the files were used: those that were left out, placed on a guess or skipped,
+  /// and those with slips.
   func notices(of assembly: Assembly) -> [Notice] {
     var notices = assembly.objects.notices
     notices += ignoredFileNotices
