@@ -1,5 +1,3 @@
-internal import Syntax
-
 /// Formats numbers without false precision.
 package enum SignificantDigits {
   /// Two significant digits, and no more than three decimals: `54`, `5400`, `0.032`.

@@ -32,5 +32,5 @@ package struct YearlyDowntime {
   }
 
   /// The downtime with two decimals, for comparison with a requirement.
-  var precise: String { "\(Int((amount * 100).rounded()).decimals(per: 100)) \(unit)" }
+  package var precise: String { "\(Int((amount * 100).rounded()).decimals(per: 100)) \(unit)" }
 }
