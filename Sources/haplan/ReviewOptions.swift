@@ -41,6 +41,11 @@ struct ReviewOptions: ParsableArguments {
     transform: PlanFlag.failing)
   var assume: AssumedRates = []
 
+  /// Whether a requirement or a failure rate is about zones.
+  var mentionsZones: Bool {
+    (survive.flatMap(\.failures).map(\.className) + assume.map(\.name)).contains("zone")
+  }
+
   /// Adds these options to a request.
   func apply(to request: inout InputRequest) {
     request.options.survive = survive

@@ -3,7 +3,7 @@ internal import Syntax
 /// States the trade-off between the designs, using only the rows of the table.
 extension DesignComparison {
   /// The sentences that open a comparison.
-  var conclusion: String { hasShortConclusion ? shortConclusion : fullConclusion }
+  var conclusion: String { names.count > 2 ? shortConclusion : fullConclusion }
 
   /// The designs whose tolerance for machine failures is known.
   var knownColumns: [Int] {
@@ -31,12 +31,8 @@ extension DesignComparison {
     } else if let common = commonTolerance(of: known, in: mainRows) {
       sentences.append("\(common).")
     }
-    sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses + unmetRequirements
-    sentences += assumptions.map(\.text).uniqued.map { text in
-      let owners = assumptions.filter { $0.text == text }.map(\.design)
-      return (owners.count == names.count ? "This" : "For \(Words.listed(owners)), this")
-        + " assumes that \(text)."
-    }
+    sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses
+    sentences += requirementVerdict.map { ["\($0)."] } ?? unmetRequirements
     if !incompleteDesigns.isEmpty {
       sentences.append(
         "Missing facts could change the result for \(Words.listed(incompleteDesigns)); see the notes."
@@ -51,6 +47,12 @@ extension DesignComparison {
 
   /// The number of machines in each design. A design of unknown size counts as the largest.
   var sizes: [Int] { figures("machines").map { $0?.count ?? .max } }
+
+  /// Returns those of the designs that have the fewest machines.
+  func smallest(of columns: [Int]) -> [Int] {
+    let least = columns.map { sizes[$0] }.min()
+    return columns.filter { sizes[$0] == least }
+  }
 
   private var toleranceRows: [Row] { rows.filter { $0.group == .tolerance } }
 
@@ -163,7 +165,7 @@ extension DesignComparison {
 
   /// The fatal failure domains of a type that no other design is known to survive.
   private var uncomparedWeaknesses: [String] {
-    mainRows.filter { $0.id != "tolerance/machine" }.compactMap { row in
+    mainRows.filter { $0.id != "tolerance/machine" && !isCoveredByVerdict($0) }.compactMap { row in
       let weak = zip(names, row.figures).filter { $1?.count == 0 }.map(\.0)
       guard !weak.isEmpty, row.figures.allSatisfy({ $0?.count ?? 0 == 0 }) else { return nil }
       if weak.count < names.count {
@@ -175,13 +177,11 @@ extension DesignComparison {
     }
   }
 
+  /// A sentence for each design that is known to miss a requirement.
   private var unmetRequirements: [String] {
-    rows.compactMap { row in
-      let failing = zip(names, row.figures).filter { $1?.meaning == .requirement(isMet: false) }
-        .map(\.0)
-      guard !failing.isEmpty else { return nil }
-      return
-        "\(Words.listed(failing)) \(failing.count == 1 ? "does" : "do") not meet the requirement \"\(row.title)\"."
+    names.indices.compactMap { column in
+      let unmet = requirementRows.filter { columns(meeting: false, $0).contains(column) }
+      return unmet.isEmpty ? nil : "\(names[column]) does not meet \(phrase(for: unmet))."
     }
   }
 }

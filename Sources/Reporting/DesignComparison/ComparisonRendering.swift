@@ -4,18 +4,22 @@ internal import Syntax
 extension DesignComparison {
   /// The mark of a row that differs between the designs.
   private static let differenceMark = "*"
+  private static let maxWrappedLines = 3
 
   /// Returns the lines for a terminal. Designs that do not fit side by side continue in another table.
   package func lines(on terminal: Terminal) -> [String] {
     var lines = terminal.paragraph(conclusion, .strong) + [""]
     var rest = names.indices
     while !rest.isEmpty {
-      // Wrapped cells are hard to compare, so they are allowed only to keep two designs together.
+      // Wrapped cells are hard to compare, so more than a few only keep two designs together.
       let counts = (1...rest.count).prefix { count in
         let grid = grid(rest.prefix(count), terminal)
-        return count <= 2 ? grid.fits : grid.fitsUnwrapped
+        return grid.fits && (count <= 2 || grid.wrappedLineCount <= Self.maxWrappedLines)
       }
-      let count = counts.last ?? 1
+      var count = counts.last ?? 1
+      // The last design needs a neighbor to be compared with.
+      if count > 2, rest.count == count + 1 { count -= 1 }
+
       lines += grid(rest.prefix(count), terminal).lines + [""]
       rest = rest.dropFirst(count)
     }
@@ -26,8 +30,14 @@ extension DesignComparison {
   private var notesWithLegend: [String] {
     guard names.count > 1 else { return notes }
 
-    let isAnyMarked = groups.flatMap(\.rows).contains(where: \.differs)
-    return [isAnyMarked ? "Rows marked \(Self.differenceMark) differ." : "No row differs."] + notes
+    let shown = groups.flatMap(\.rows)
+    var legend =
+      shown.contains(where: \.differs)
+      ? "Rows marked \(Self.differenceMark) differ." : "No row differs."
+    if shown.flatMap(\.cells).contains(Row.notApplicable) {
+      legend += " A dash means not applicable."
+    }
+    return [legend] + notes
   }
 
   private func grid(_ columns: Range<Int>, _ terminal: Terminal) -> TextGrid {

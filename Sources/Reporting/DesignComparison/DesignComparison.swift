@@ -6,6 +6,8 @@ internal import Syntax
 package struct DesignComparison {
   /// One figure of every design.
   struct Row {
+    static let notApplicable = "–"
+
     /// Identifies the figure regardless of wording, such as `tolerance/zone`.
     let id: String
     let group: Group
@@ -20,7 +22,8 @@ package struct DesignComparison {
 
     var values: [String?] { figures.map { $0?.text } }
     var differs: Bool { Set(values).count > 1 }
-    var cells: [String] { figures.map { $0?.cell ?? "–" } }
+    /// Only a design with errors has that figure, so there its absence means none.
+    var cells: [String] { figures.map { $0?.cell ?? (id == "errors" ? "0" : Self.notApplicable) } }
     /// Whether the figure is unknown for every design that it applies to.
     var isUnknown: Bool { figures.allSatisfy { $0?.isUnknown ?? true } }
 
@@ -44,8 +47,6 @@ package struct DesignComparison {
   /// The assumptions and unknowns behind the figures, each with the designs that it applies to.
   private(set) var notes: [String] = []
 
-  /// The assumptions that the conclusion rests on, each with the designs that make it.
-  private(set) var assumptions: [(text: String, design: String)] = []
   /// The designs that lack facts which could change their tolerance.
   private(set) var incompleteDesigns: [String] = []
 
@@ -75,7 +76,6 @@ package struct DesignComparison {
       caveats += (premises ?? []).map { (.init(label: "Assumed", text: $0), design.name) }
       if figures.isIncomplete { incompleteDesigns.append(design.name) }
       caveats += figures.caveats.map { ($0, design.name) }
-      assumptions += figures.decisiveAssumptions.map { ($0, design.name) }
     }
     if !costs.isEmpty {
       rows.append(
@@ -85,10 +85,6 @@ package struct DesignComparison {
       // A plan states its own assumptions and risks.
       caveats = []
       incompleteDesigns = []
-      assumptions = []
-    }
-    if hasShortConclusion {
-      caveats += assumptions.map { (.init(label: "Assumed", text: $0.text), $0.design) }
     }
 
     func isLast(_ caveat: Caveat) -> Bool { caveat.line.label == DesignFigures.notCovered }
@@ -106,17 +102,13 @@ package struct DesignComparison {
     let phrases = omitted.grouped(by: \.group).map { rows in
       let titles = Words.listed(rows.map(\.title))
       return switch rows[0].group {
-      case .failover: "\(titles) failover"
+      case .failover: "the failover times (\(titles))"
       case .tolerance: "\(Words.listed(rows.map(\.noun))) fault tolerance"
       case .size, .result, .requirements: titles
       }
     }
     return "Unknown for every design: \(phrases.joined(separator: "; "))."
   }
-
-  /// Whether there are too many designs to compare each in a sentence. The notes then have the
-  /// assumptions.
-  var hasShortConclusion: Bool { names.count > 2 }
 
   /// Fills one column. A figure that the earlier designs lack gets a row after the previous figure.
   private mutating func add(_ figures: DesignFigures, inColumn column: Int) {

@@ -12,8 +12,6 @@ struct DesignFigures {
   private(set) var rows: [DesignComparison.Row] = []
   /// The limits of the figures, with one clause each.
   private(set) var caveats: [Summary.Line] = []
-  /// The assumptions without which the design would survive fewer failures.
-  private(set) var decisiveAssumptions: [String] = []
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
   let isIncomplete: Bool
   /// Whether the design comes from options. It then has no load balancer on purpose, so that is not
@@ -45,14 +43,22 @@ struct DesignFigures {
     let errors = summary.errors.count { $0 != Catalog.unmetRequirement.name }
     if errors > 0 {
       // A generated design has no config, and its only error is the single point of failure.
-      add("errors", .result, "config errors", DesignFigure("\(errors)"), isShown: !isGenerated)
+      add(
+        "errors", .result, "config errors", DesignFigure("\(errors)"),
+        label: "errors in haplan check", isShown: !isGenerated)
     }
 
-    decisiveAssumptions = described.reviewAssumptions.map(\.text)
+    for case .layer2Network(let level, _) in described.reviewAssumptions {
+      // The names would differ between the designs, and so repeat the note.
+      addCaveat(
+        "Assumed",
+        "the VIP can move between \(Words.plural(of: .domain(level))), which needs one layer 2 network or BGP"
+      )
+    }
     if assessment.elements(of: .loadBalancer).isEmpty,
       assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
     {
-      decisiveAssumptions.append("the managed load balancer stays up")
+      addCaveat("Assumed", "the managed load balancer stays up")
     }
   }
 
@@ -178,7 +184,9 @@ struct DesignFigures {
         label: "etcd member (API errors)")
       if table.reconnection != nil, assessment.failover.memberLossMayRestartLeaders {
         addCaveat(
-          "Risk", "losing an etcd member may restart the controller manager and the scheduler")
+          "Risk",
+          "losing an etcd member may restart the controller manager and the scheduler, or delay their failover"
+        )
       }
     }
   }

@@ -2,16 +2,16 @@ internal import Syntax
 
 /// Opens a comparison of more than two designs, in at most two sentences that repeat nothing.
 extension DesignComparison {
-  /// Names the smallest design that meets the requirements, or else the smallest for each tolerance. The
+  /// Gives the verdict on the requirements, or else the smallest design for each tolerance. The
   /// other sentence gives the faults, or else the failures that every design survives.
   var shortConclusion: String {
     let leads = mainRows.flatMap(leads).filter { $0.columns.count < names.count }
     let common = commonTolerance(of: knownColumns, in: mainRows)
 
     let clauses: [String?]
-    if let smallestSufficientDesigns {
-      clauses = [smallestSufficientDesigns, faults(includingRequirements: false) ?? common]
-    } else if let faults = faults(includingRequirements: true) {
+    if let requirementVerdict {
+      clauses = [requirementVerdict, faults(afterVerdict: true) ?? common]
+    } else if let faults = faults(afterVerdict: false) {
       clauses = [smallestDesigns(leads), faults]
     } else {
       // The smallest design overall needs no failures of its own, because `common` names them.
@@ -19,7 +19,8 @@ extension DesignComparison {
         ", and \(subject($0.columns, "is", "are")) the smallest"
       }
       clauses = [
-        common.map { $0 + (smallest ?? "") }, smallestDesigns(leads.filter { !$0.isCommon }),
+        common.map { $0 + (smallest ?? "") },
+        smallestDesigns(leads.filter { !$0.isCommon }, opening: "Beyond that, the"),
       ]
     }
     return clauses.compactMap { $0.map { $0 + "." } }.joined(separator: " ")
@@ -36,9 +37,7 @@ extension DesignComparison {
   /// Returns the leads in one row, starting with the fewest failures.
   private func leads(in row: Row) -> [Lead] {
     func smallest(surviving count: Int) -> [Int] {
-      let columns = names.indices.filter { row.figures[$0]?.count ?? 0 >= count }
-      let least = columns.map { sizes[$0] }.min()
-      return columns.filter { sizes[$0] == least }
+      self.smallest(of: names.indices.filter { row.figures[$0]?.count ?? 0 >= count })
     }
 
     let counts = Set(row.figures.compactMap { $0?.count }).filter { $0 > 0 }.sorted()
@@ -50,55 +49,36 @@ extension DesignComparison {
     }
   }
 
-  /// The clause with the smallest designs that meet every requirement; `nil` unless some do and all
-  /// others are known not to.
-  private var smallestSufficientDesigns: String? {
-    func columns(meeting isMet: Bool, in row: Row) -> [Int] {
-      names.indices.filter { row.figures[$0]?.meaning == .requirement(isMet: isMet) }
-    }
+  /// Returns the clause for the leads, from the smallest design to the largest; `nil` if there are none.
+  private func smallestDesigns(_ leads: [Lead], opening: String = "The") -> String? {
+    let groups = leads.grouped(by: \.columns).map { leads in
+      (columns: leads[0].columns, failures: Words.listed(leads.map(\.failures), "or"))
+    }.sorted { sizes[$0.columns[0]] < sizes[$1.columns[0]] }
+    guard let first = groups.first else { return nil }
 
-    let requirements = rows.filter { row in
-      [true, false].contains { !columns(meeting: $0, in: row).isEmpty }
-    }
-    let failing = Set(requirements.flatMap { columns(meeting: false, in: $0) })
-    let others = names.indices.filter { !failing.contains($0) }
-    let areOthersProven = requirements.allSatisfy {
-      Set(columns(meeting: true, in: $0)).isSuperset(of: others)
-    }
-    guard !failing.isEmpty, !others.isEmpty, areOthersProven else { return nil }
-
-    let least = others.map { sizes[$0] }.min()
-    let smallest = others.filter { sizes[$0] == least }
-    let predicate = smallest.count == 1 ? "design that meets" : "designs that meet"
-    let object =
-      requirements.count == 1 ? "the requirement \"\(requirements[0].title)\"" : "every requirement"
-    return "\(subject(smallest, "is", "are")) the smallest \(predicate) \(object)"
-  }
-
-  /// Returns the clauses for the leads; `nil` if there are none.
-  private func smallestDesigns(_ leads: [Lead]) -> String? {
-    let groups = leads.grouped(by: \.columns)
     // A design with an unknown figure may be smaller still.
     let isCertain = mainRows.flatMap(\.figures).allSatisfy { $0?.meaning != nil }
-
-    let clauses = groups.enumerated().map { index, group in
-      let columns = group[0].columns
-      let failures = Words.listed(group.map(\.failures), "or")
-      guard index == 0 else {
-        return "for \(failures), \(subject(columns, "is", "are")) the smallest"
-      }
-
-      let verb =
-        isCertain ? (columns.count == 1 ? "that survives" : "that survive") : "known to survive"
-      let noun = Words.noun("design", for: columns.count)
-      return "\(subject(columns, "is", "are")) the smallest \(noun) \(verb) the loss of \(failures)"
+    if groups.count == 1 {
+      let isPlural = first.columns.count > 1
+      let verb = isCertain ? (isPlural ? "that survive" : "that survives") : "known to survive"
+      return
+        "\(subject(first.columns, "is", "are")) the smallest \(isPlural ? "designs" : "design") "
+        + "\(verb) the loss of \(first.failures)"
     }
-    return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+
+    let choices = groups.enumerated().map { index, group in
+      let designs = Words.listed(group.columns.map { names[$0] }, "or")
+      return "\(designs) for \(index == 0 ? "the loss of " : "")\(group.failures)"
+    }
+    let list = choices.dropLast().joined(separator: ", ") + ", and " + choices[choices.count - 1]
+    return "\(opening) smallest \(isCertain ? "" : "proven ")choice is \(list)"
   }
 
   /// Returns the clauses on the designs that a reviewer would reject, or cannot evaluate. A design is
   /// named only for its worst fault, but a fault of every design is always stated.
-  private func faults(includingRequirements: Bool) -> String? {
+  ///
+  /// - Parameter afterVerdict: Whether `requirementVerdict` has already covered the requirements.
+  private func faults(afterVerdict: Bool) -> String? {
     var clauses: [String] = []
     var named: Set<Int> = []
     func add(
@@ -120,13 +100,14 @@ extension DesignComparison {
     add(nil, in: machines, verb: ("has", "have", "all have"), "an unknown fault tolerance")
     add(.count(0), in: machines, verb: ("has", "have", "all have"), "a single point of failure")
 
-    for row in rows where includingRequirements {
+    for row in requirementRows where !afterVerdict {
       add(
         .requirement(isMet: false), in: row.figures,
         verb: ("does not meet", "do not meet", "none meets"),
-        "the requirement \"\(row.title)\"")
+        phrase(for: [row]))
     }
-    for row in mainRows where row.id != "tolerance/machine" {
+    for row in mainRows
+    where row.id != "tolerance/machine" && !(afterVerdict && isCoveredByVerdict(row)) {
       add(
         .count(0), in: row.figures, verb: ("does not survive", "do not survive", "none survives"),
         "every \(row.noun) outage")
@@ -135,7 +116,7 @@ extension DesignComparison {
   }
 
   /// Returns the names of some designs, with the verb that agrees with them.
-  private func subject(_ columns: [Int], _ singular: String, _ plural: String) -> String {
+  func subject(_ columns: [Int], _ singular: String, _ plural: String) -> String {
     "\(Words.few(columns.map { names[$0] })) \(columns.count == 1 ? singular : plural)"
   }
 }

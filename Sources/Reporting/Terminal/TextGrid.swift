@@ -59,11 +59,8 @@ package struct TextGrid {
   /// Whether it fits without breaking a word.
   package var fits: Bool { columns.map(minWidth).reduce(0, +) <= availableWidth }
 
-  /// Whether it fits with every cell on one line.
-  var fitsUnwrapped: Bool {
-    let widths = columns.map { column in rows.map { DisplayWidth.of($0[column].text) }.max() ?? 0 }
-    return widths.reduce(0, +) <= availableWidth
-  }
+  /// The number of lines that wrapped cells add.
+  var wrappedLineCount: Int { lines.count - rows.count }
 
   /// The column widths, narrowed wherever that adds the fewest lines.
   private var widths: [Int] {

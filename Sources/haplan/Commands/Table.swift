@@ -117,10 +117,13 @@ struct Table: ClusterCommand {
   private func validateDesignOptions() throws {
     guard let option = designOptions.givenOption else { return }
     if let path = input.paths.first {
+      let help =
+        reviewOptions.compare
+        ? "remove \(option) to compare files"
+        : "separate values with commas, quote a value with spaces, or compare files with --compare"
       throw ValidationError(
         "\(option) describes designs without a file, so it cannot be used with the path "
-          + "`\(Visible.text(path))`; separate its values with commas, or compare files with --compare"
-      )
+          + "`\(Visible.text(path))`; \(help)")
     }
     guard live.context == nil, live.collectors.isEmpty else {
       throw ValidationError(
@@ -134,6 +137,9 @@ struct Table: ClusterCommand {
     var request = input.request(live)
     reviewOptions.apply(to: &request)
     if let generated = try generatedDesigns {
+      if generated.zones.isEmpty, reviewOptions.mentionsZones {
+        Output.notice("these designs have no zones; to spread them over zones, pass --zones a,b,c")
+      }
       let designs = try reviewOptions.designs(generated, for: request)
       return try printComparison(of: designs, premises: generated.premises, for: request)
     }

@@ -32,7 +32,10 @@ import Testing
       "four",
       "Both survive the loss of any 1 machine, although four needs 1 more machine."
     ),
-    ("two", "stacked needs 1 more machine, and survives the loss of any 1 machine, which two does not."),
+    (
+      "two",
+      "stacked needs 1 more machine, and survives the loss of any 1 machine, which two does not."
+    ),
     (
       "broken",
       "broken is down with its current config; run `haplan check` for the cause. stacked survives the loss of any 1 machine."
@@ -50,12 +53,13 @@ import Testing
     #expect(!table.contains("of the etcd members"), "\(table)")
   }
 
-  @Test func `each row compares like with like, and a note gives the risk of a dead member`() throws {
+  @Test func `each row compares like with like, and a note gives the risk of a dead member`() throws
+  {
     let table = try compare(["stacked", "external"], with: ["table"])
     #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
     #expect(table.contains("| etcd member (API errors) \\* | unknown | up to 40 s |"), "\(table)")
     #expect(!table.contains("outage after losing"))
-    #expect(table.contains("may restart the controller manager and the scheduler (external)"))
+    #expect(table.contains("the scheduler, or delay their failover (external)"))
     #expect(try !compare(["stacked", "four"], with: ["table"]).contains("may restart"))
   }
 
@@ -63,7 +67,7 @@ import Testing
     for format in ["text", "markdown", "html"] {
       let table = try compare(["stacked", "external"], with: ["table", "-o", format])
       #expect(table.ranges(of: "unknown").count == 1, "\(table)")
-      #expect(table.contains("Unknown for every design: API server and load balancer failover."))
+      #expect(table.contains("every design: the failover times (API server and load balancer)."))
     }
 
     let json = try compare(["stacked", "external"], with: ["table", "-o", "json"])
@@ -115,11 +119,13 @@ import Testing
       "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure."
     ),
   ])
-  func `more than two designs open with at most two sentences`(names: [String], conclusion: String) throws {
+  func `more than two designs open with at most two sentences`(names: [String], conclusion: String)
+    throws
+  {
     #expect(try compare(names, with: ["table"]).prefix { $0 != "\n" } == conclusion)
   }
 
-  @Test func `a short conclusion leaves its assumptions to the notes`() throws {
+  @Test func `the conclusion leaves its assumptions to the notes`() throws {
     let nodes = "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
     let directory = try TemporaryDirectory(files: [
       "vip.yaml": nodes + "loadBalancer: {type: kube-vip, vip: 10.0.0.9}\n",
@@ -128,9 +134,23 @@ import Testing
     let report = try directory.haplan("table --compare -o json vip.yaml nlb.yaml bare.yaml").json()
     let notes = try #require(report["notes"] as? [String]).joined()
 
-    #expect(report["conclusion"] as? String == "All survive the loss of any 1 machine or any 1 zone.")
+    #expect(
+      report["conclusion"] as? String == "All survive the loss of any 1 machine or any 1 zone.")
     #expect(notes.contains("the managed load balancer stays up (nlb)"), "\(notes)")
     #expect(notes.contains("layer 2 network") && notes.contains("(bare)"), "\(notes)")
+  }
+
+  @Test(arguments: [
+    ("--survive 1", "Only stacked meets the requirement \"survive 1 machine\"."),
+    ("--survive 1 --survive '1 node'", "Only stacked meets every requirement."),
+    ("--survive 2", "Neither design meets the requirement \"survive 2 machines\"."),
+  ])
+  func `two designs get one sentence on the requirements`(options: String, verdict: String) throws {
+    let directory = try TemporaryDirectory(files: [
+      "stacked.yaml": "masters: 3\netcd: stacked\n", "two.yaml": "masters: 2\netcd: stacked\n",
+    ])
+    let table = try directory.haplan("table --compare stacked.yaml two.yaml \(options)").stdout
+    #expect(table.contains(verdict) && table.ranges(of: "meet").count == 1, "\(table)")
   }
 
   @Test func `the report folds each design`() throws {

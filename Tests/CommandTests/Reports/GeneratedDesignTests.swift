@@ -123,8 +123,8 @@ import Testing
   @Test(arguments: [
     (
       "--members 2,3,4,5 --topology stacked --zones 3",
-      "stacked-3 is the smallest design that survives the loss of any 1 machine or any 1 zone; "
-        + "for any 2 machines, stacked-5 is the smallest. stacked-2 has a single point of failure; "
+      "The smallest choice is stacked-3 for the loss of any 1 machine or any 1 zone, and stacked-5 for "
+        + "any 2 machines. stacked-2 has a single point of failure; "
         + "stacked-4 does not survive every zone outage."
     ),
     (
@@ -134,8 +134,11 @@ import Testing
     ),
     (
       "--members 3,4 --zones 2 --survive 2",
-      "stacked-3 is the smallest design that survives the loss of any 1 machine. "
-        + "None meets the requirement \"survive 2 machines\"; none survives every zone outage."
+      "No design meets the requirement \"survive 2 machines\". None survives every zone outage."
+    ),
+    (
+      "--members 3,4 --zones 2 --survive '1 zone'",
+      "No design meets the requirement \"survive 1 zone\". All survive the loss of any 1 machine."
     ),
     (
       "--members 3,5",
@@ -148,7 +151,7 @@ import Testing
     ),
     (
       "--members 1,3,4 --topology stacked --zones 3 --survive '1 zone'",
-      "stacked-3 is the smallest design that meets the requirement \"survive 1 zone\". "
+      "Only stacked-3 meets the requirement \"survive 1 zone\". "
         + "stacked-1 has a single point of failure; stacked-4 does not survive every zone outage."
     ),
   ])
@@ -156,6 +159,12 @@ import Testing
     throws
   {
     #expect(try comparison(options)["conclusion"] as? String == opening)
+  }
+
+  @Test(arguments: ["--survive '1 zone'", "--assume zone=0.001"])
+  func `a question about zones leads to --zones`(option: String) throws {
+    #expect(try directory.haplan("table --members 3 \(option)").stderr.contains("pass --zones"))
+    #expect(try directory.haplan("table --members 3 --zones 3 \(option)").stderr.isEmpty)
   }
 
   @Test func `a node count without an external design is reported`() throws {

@@ -225,16 +225,14 @@ import Testing
     #expect(try directory.read("ha.md") == written)
   }
 
-  @Test func `a comparison states the assumption behind its conclusion`() throws {
+  @Test func `a comparison states the assumptions behind each design`() throws {
     let directory = try TemporaryDirectory()
     let nodes = "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
     try directory.write("vip.yaml", nodes + "loadBalancer: {type: kube-vip, vip: 10.0.0.9}\n")
     try directory.write("nlb.yaml", nodes + "loadBalancer: {type: cloud}\n")
     let output = try Haplan.run(["table", "--compare", "vip.yaml", "nlb.yaml"], cwd: directory.url)
       .stdout
-    let conclusion = output.prefix { $0 != "\n" }
-    #expect(
-      conclusion.contains("For vip, this assumes that zones a, b and c share one layer 2 network"))
-    #expect(conclusion.contains("For nlb, this assumes that the managed load balancer stays up"))
+    #expect(output.contains("needs one layer 2 network or BGP (vip)"), "\(output)")
+    #expect(output.contains("the managed load balancer stays up (nlb)"), "\(output)")
   }
 }

@@ -1,0 +1,54 @@
+internal import Syntax
+
+/// States which designs meet the requirements, which is what a review decides on.
+extension DesignComparison {
+  /// The clause on the requirements; `nil` unless it can name the designs that meet them all, or a
+  /// requirement that none meets.
+  var requirementVerdict: String? {
+    let impossible = requirementRows.filter { columns(meeting: false, $0).count == names.count }
+    if !impossible.isEmpty {
+      let subject = names.count == 1 ? "\(names[0]) does not meet" : "\(noDesign) meets"
+      return "\(subject) \(phrase(for: impossible))"
+    }
+
+    // A requirement that is not proven for any design cannot tell them apart.
+    let decided = requirementRows.filter { row in row.figures.contains { $0?.meaning != nil } }
+    let failing = Set(decided.flatMap { columns(meeting: false, $0) })
+    let others = names.indices.filter { !failing.contains($0) }
+    let areOthersProven = decided.allSatisfy {
+      Set(columns(meeting: true, $0)).isSuperset(of: others)
+    }
+    guard !failing.isEmpty, !others.isEmpty, areOthersProven else { return nil }
+
+    let object =
+      decided.count > 1 && decided.count == requirementRows.count
+      ? "every requirement" : phrase(for: decided)
+    let smallest = smallest(of: others)
+    if smallest == others { return "Only \(subject(others, "meets", "meet")) \(object)" }
+
+    let predicate = smallest.count == 1 ? "design that meets" : "designs that meet"
+    return "\(subject(smallest, "is", "are")) the smallest \(predicate) \(object)"
+  }
+
+  var requirementRows: [Row] { rows.filter { $0.group == .requirements } }
+
+  /// Returns whether every design misses the requirement to survive one failure of a tolerance
+  /// row's type. The verdict then already says that none survives it.
+  func isCoveredByVerdict(_ tolerance: Row) -> Bool {
+    let id = "requirement/control-plane/\(tolerance.id.trimmingPrefix("tolerance/"))=1"
+    return figures(id).allSatisfy { $0?.meaning == .requirement(isMet: false) }
+  }
+
+  /// "Neither design" or "No design".
+  private var noDesign: String { names.count == 2 ? "Neither design" : "No design" }
+
+  func columns(meeting isMet: Bool, _ row: Row) -> [Int] {
+    names.indices.filter { row.figures[$0]?.meaning == .requirement(isMet: isMet) }
+  }
+
+  /// Returns a phrase such as `the requirement "survive 1 zone"`.
+  func phrase(for requirements: [Row]) -> String {
+    let titles = Words.listed(requirements.map { "\"\($0.title)\"" })
+    return "the \(Words.noun("requirement", for: requirements.count)) \(titles)"
+  }
+}
