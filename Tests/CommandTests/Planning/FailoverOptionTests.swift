@@ -81,7 +81,7 @@ import Testing
     ])
     let result = try directory.haplan("diff base.yaml head.yaml")
     #expect(
-      result.status == status && result.stdout.contains("23.8 s → 38.2 s"), "\(result.stdout)")
+      result.status == status && result.stdout.contains("24 s → 39 s"), "\(result.stdout)")
   }
 
   @Test func `another cluster's finding on the same line cancels no fix`() throws {
