@@ -159,18 +159,20 @@ extension Cluster {
     flagSets.contains(where: \.isInstalledConfig) ? nil : managingTool
   }
 
-  /// Returns the flags, with their values, for which a component runs with its own default although
-  /// its installer would set another value. That happens if the input has its units or pods.
+  /// Returns the defaults that apply to a component in this input, if they differ from the values that
+  /// the installer sets. A unit or a pod shows every flag, so an installer's values are then not assumed.
   package func defaultsUnlikeInstaller(of component: Component) -> [(key: String, value: String)] {
     switch component {
     case .etcd:
-      let installerTiming = etcdDefaultsOfInstaller ?? .etcd
-      return defaultEtcdTiming == installerTiming ? [] : defaultEtcdTiming.flags
+      let timingOfInstaller = etcdDefaultsOfInstaller ?? EtcdTiming.Defaults.etcd
+      let timingInThisInput = defaultEtcdTiming
+      return timingInThisInput == timingOfInstaller ? [] : timingInThisInput.flags
 
     case .controllerManager:
       // kubespray is the only installer that is known to set a grace period.
-      let ignoresKubesprayDefault = managingTool == .kubespray && installerWithDefaults == nil
-      guard ignoresKubesprayDefault, let graceSeconds = defaultNodeGracePeriod else { return [] }
+      let hasUnitOrPod = installerWithDefaults == nil
+      guard managingTool == .kubespray, hasUnitOrPod, let graceSeconds = defaultNodeGracePeriod
+      else { return [] }
       return [("node-monitor-grace-period", "\(graceSeconds)s")]
 
     default:

@@ -9,7 +9,8 @@ internal import SystemCalls
 struct ClusterChecker: Sendable {
   /// The rules that may report a finding in this run.
   let rules: [any Rule.Type]
-  /// The rules for a cluster whose components all start. Most do, so the list is built only once.
+  /// The rules for a cluster whose components all start. Most do, so the list is built only once. If
+  /// every input is a template, it has only the rules on requirements.
   private let rulesAfterStartup: [any Rule.Type]
   private let reading: Reading
   private let settings: RuleSettings

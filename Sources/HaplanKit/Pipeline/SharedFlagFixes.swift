@@ -98,16 +98,17 @@ struct SharedFlagFixes {
   private func bystanders(of fix: Finding.FixEdits, for finding: Finding, in cluster: Cluster)
     -> Set<String>
   {
-    // A fix without edits changes nothing, and only its abstract changes show which flags it sets.
-    guard !fix.edits.isEmpty, let changes = fix.origin?.changes else { return [] }
+    guard !fix.edits.isEmpty else { return [] }
+    // The edits are only text. The rule's own changes say which flags they set.
+    guard let changes = fix.origin?.changes else { return [] }
 
     let changedClusters = Set(changes.flatMap { clusters(affectedBy: $0, in: cluster) })
     let clustersWithSameFix = clustersByEdits[fix.edits] ?? []
     let bystanders = changedClusters.subtracting(clustersWithSameFix)
     guard cluster.inheritsFault(of: finding) else { return bystanders }
 
-    // A cluster that adds to an inherited fault gets another value in its own entry, so the fix
-    // does not reach it.
+    // Another cluster may have the same finding partly because of a flag in its own entry. Its own fix
+    // overrides the shared flag there, so this fix does not reach it.
     let ownFindings = ownFindingsBySpan[finding.span, default: []]
     let overridingClusters = ownFindings.filter { $0.rule == finding.rule }.compactMap(\.cluster)
     return bystanders.subtracting(overridingClusters)

@@ -104,7 +104,8 @@ struct RemainingTemplates: Sendable {
     }
   }
 
-  /// Returns the load balancer templates in a file.
+  /// Returns the load balancer configs that a file would produce. `LooseTemplate` recognizes them by their
+  /// content: the whole file if it is a template, or else the texts that its Ansible tasks write.
   private static func loadBalancerTemplates(in input: FileReading) -> [LooseTemplate] {
     let isTemplate =
       input.skipRule == .template || TemplateScan.isName(input.file.name)
