@@ -1,7 +1,7 @@
 /// Measures text in terminal columns.
 package enum DisplayWidth {
   /// Returns 0 for combining and format characters, 2 for wide characters, and otherwise 1.
-  static func of(_ scalar: Unicode.Scalar) -> Int {
+  package static func of(_ scalar: Unicode.Scalar) -> Int {
     if scalar.value < 0x300 { return 1 }
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .enclosingMark, .format: return 0
