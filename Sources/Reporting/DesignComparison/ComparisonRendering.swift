@@ -6,24 +6,14 @@ extension DesignComparison {
   private static let differenceMark = "*"
   private static let maxWrappedLines = 3
 
-  /// Returns the lines for a terminal. Designs that do not fit side by side continue in another table.
+  /// Returns the lines for a terminal. If the designs do not fit side by side, each gets a row instead.
   package func lines(on terminal: Terminal) -> [String] {
-    var lines = terminal.paragraph(conclusion, .strong) + [""]
-    var rest = names.indices
-    while !rest.isEmpty {
-      // Wrapped cells are hard to compare, so more than a few only keep two designs together.
-      let counts = (1...rest.count).prefix { count in
-        let grid = grid(rest.prefix(count), terminal)
-        return grid.fits && (count <= 2 || grid.wrappedLineCount <= Self.maxWrappedLines)
-      }
-      var count = counts.last ?? 1
-      // The last design needs a neighbor to be compared with.
-      if count > 2, rest.count == count + 1 { count -= 1 }
+    let wide = gridWithColumnPerDesign(on: terminal)
+    let isLegible = wide.fits && wide.wrappedLineCount <= Self.maxWrappedLines
+    let grids = isLegible ? [wide] : groups.flatMap { gridsWithRowPerDesign(of: $0, on: terminal) }
 
-      lines += grid(rest.prefix(count), terminal).lines + [""]
-      rest = rest.dropFirst(count)
-    }
-    return lines + notesWithLegend.flatMap { terminal.paragraph($0, first: "", rest: "  ") }
+    return terminal.paragraph(conclusion, .strong) + [""] + grids.flatMap { $0.lines + [""] }
+      + notesWithLegend.flatMap { terminal.paragraph($0, first: "", rest: "  ") }
   }
 
   /// The notes below the table. A single design needs no legend.
@@ -32,31 +22,49 @@ extension DesignComparison {
 
     let shown = groups.flatMap(\.rows)
     var legend =
-      shown.contains(where: \.differs)
-      ? "Rows marked \(Self.differenceMark) differ." : "No row differs."
+      shown.contains(where: \.isMarked)
+      ? "Figures marked \(Self.differenceMark) differ." : "No figure differs."
     if shown.flatMap(\.cells).contains(Row.notApplicable) {
       legend += " A dash means not applicable."
     }
     return [legend] + notes
   }
 
-  private func grid(_ columns: Range<Int>, _ terminal: Terminal) -> TextGrid {
-    let blanks = columns.map { _ in "" }
+  private func gridWithColumnPerDesign(on terminal: Terminal) -> TextGrid {
+    let blanks = names.map { _ in "" }
     var grid = TextGrid(on: terminal)
-    grid.add([""] + names[columns], .strong)
+    grid.add([""] + names, .strong)
     for (index, group) in groups.enumerated() {
       if index > 0 { grid.add([""] + blanks) }
       grid.add([group.title.uppercased()] + blanks, .strong)
       for row in group.rows {
-        let cells = ([row.label ?? ""] + row.cells[columns]).map { TextGrid.Cell($0) }
-        grid.add(cells, mark: row.differs ? Self.differenceMark : nil)
+        let cells = ([row.label ?? ""] + row.cells).map { TextGrid.Cell($0) }
+        grid.add(cells, mark: row.isMarked ? Self.differenceMark : nil)
       }
     }
     return grid
   }
 
+  /// Returns the grid of one section, or several if its figures do not fit side by side either.
+  private func gridsWithRowPerDesign(of group: (title: String, rows: [Row]), on terminal: Terminal)
+    -> [TextGrid]
+  {
+    var grid = TextGrid(on: terminal, indent: 0)
+    grid.add([group.title.uppercased()] + group.rows.map(markedLabel), .strong)
+    for (column, name) in names.enumerated() {
+      grid.add([name] + group.rows.map { $0.cells[column] })
+    }
+    if grid.fits || group.rows.count == 1 { return [grid] }
+
+    let middle = group.rows.count / 2
+    return [group.rows[..<middle], group.rows[middle...]].flatMap {
+      gridsWithRowPerDesign(of: (group.title, Array($0)), on: terminal)
+    }
+  }
+
+  /// Returns a row's label with its mark, which follows without a space so that it never wraps alone.
   private func markedLabel(of row: Row) -> String {
-    (row.label ?? "") + (row.differs ? " \(Self.differenceMark)" : "")
+    (row.label ?? "") + (row.isMarked ? Self.differenceMark : "")
   }
 
   /// Returns the table as Markdown, in which only the headings are bold.
@@ -102,7 +110,7 @@ extension DesignComparison {
         "<tbody><tr class=\"group\"><th colspan=\"\(names.count + 1)\" scope=\"rowgroup\">\(group.title)</th></tr>"
       )
       lines += group.rows.map { row in
-        "<tr class=\"\(row.differs ? "differs" : "same")\"><th scope=\"row\">\(HTMLPage.text(markedLabel(of: row)))</th>"
+        "<tr class=\"\(row.isMarked ? "differs" : "same")\"><th scope=\"row\">\(HTMLPage.text(markedLabel(of: row)))</th>"
           + row.cells.map { "<td>\(HTMLPage.text($0))</td>" }.joined() + "</tr>"
       }
       lines.append("</tbody>")

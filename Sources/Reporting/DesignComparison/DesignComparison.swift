@@ -22,8 +22,9 @@ package struct DesignComparison {
 
     var values: [String?] { figures.map { $0?.text } }
     var differs: Bool { Set(values).count > 1 }
-    /// Only a design with errors has that figure, so there its absence means none.
-    var cells: [String] { figures.map { $0?.cell ?? (id == "errors" ? "0" : Self.notApplicable) } }
+    /// Whether the designs that it applies to differ, which is what a reader looks for.
+    var isMarked: Bool { Set(values.compactMap(\.self)).count > 1 }
+    var cells: [String] { figures.map { $0?.cell ?? Self.notApplicable } }
     /// Whether the figure is unknown for every design that it applies to.
     var isUnknown: Bool { figures.allSatisfy { $0?.isUnknown ?? true } }
 
@@ -87,27 +88,25 @@ package struct DesignComparison {
       incompleteDesigns = []
     }
 
+    // In a generated design, only the load balancer is unknown, and a note already says so.
+    for phrase in unknownRowPhrases where premises == nil {
+      caveats += names.map { (.init(label: "Unknown", text: phrase), $0) }
+    }
+
     func isLast(_ caveat: Caveat) -> Bool { caveat.line.label == DesignFigures.notCovered }
     let ordered = caveats.filter { !isLast($0) } + caveats.filter(isLast)
-    notes = ordered.grouped(by: \.line.label).map(note)
-    // In a generated design, only the load balancer is unknown, and a note already says so.
-    if premises == nil, let noteOnUnknownRows { notes.insert(noteOnUnknownRows, at: 0) }
+    notes = ordered.grouped(by: \.line.label).flatMap(notes(for:))
   }
 
-  /// The note that stands in for the rows that are unknown for every design.
-  private var noteOnUnknownRows: String? {
-    let omitted = allRows.filter { $0.label != nil && $0.isUnknown }
-    if omitted.isEmpty { return nil }
-
-    let phrases = omitted.grouped(by: \.group).map { rows in
-      let titles = Words.listed(rows.map(\.title))
-      return switch rows[0].group {
-      case .failover: "the failover times (\(titles))"
-      case .tolerance: "\(Words.listed(rows.map(\.noun))) fault tolerance"
-      case .size, .result, .requirements: titles
+  /// The phrases that stand in for the rows that are unknown for every design.
+  private var unknownRowPhrases: [String] {
+    allRows.filter { $0.label != nil && $0.isUnknown }.grouped(by: \.group).map { rows in
+      switch rows[0].group {
+      case .failover: "the failover time of the \(Words.listed(rows.map(\.title)))"
+      case .tolerance: "the tolerance for \(Words.listed(rows.map(\.noun))) failures"
+      case .size, .result, .requirements: "the \(Words.listed(rows.map(\.title)))"
       }
     }
-    return "Unknown for every design: \(phrases.joined(separator: "; "))."
   }
 
   /// Fills one column. A figure that the earlier designs lack gets a row after the previous figure.
@@ -129,19 +128,18 @@ package struct DesignComparison {
 
   private typealias Caveat = (line: Summary.Line, design: String)
 
-  /// Returns one note for the caveats with one label. Those that all designs share come first.
-  private func note(for caveats: [Caveat]) -> String {
-    var shared: [String] = []
-    var particular: [String] = []
-    for group in caveats.grouped(by: \.line.text) {
-      let owners = group.map(\.design).uniqued
-      if owners.count == names.count {
-        shared.append(group[0].line.text)
-      } else {
-        particular.append("\(group[0].line.text) (\(designs(named: owners)))")
-      }
+  /// Returns the notes for the caveats with one label: one for each set of designs that they apply to,
+  /// starting with the largest.
+  private func notes(for caveats: [Caveat]) -> [String] {
+    let clauses = caveats.grouped(by: \.line.text).map { group in
+      (text: group[0].line.text, owners: group.map(\.design).uniqued)
     }
-    return "\(caveats[0].line.label): \((shared + particular).joined(separator: "; "))."
+    let groups = clauses.grouped(by: \.owners).sorted { $0[0].owners.count > $1[0].owners.count }
+    return groups.map { group in
+      let owners = group[0].owners
+      let scope = owners.count == names.count ? "" : " (\(designs(named: owners)))"
+      return "\(caveats[0].line.label)\(scope): \(group.map(\.text).joined(separator: "; "))."
+    }
   }
 
   /// Returns a phrase for some of the designs, which is their etcd topology if no other design has it.
@@ -149,7 +147,7 @@ package struct DesignComparison {
     let topologies = figures("topology")
     for topology in ["stacked", "external"] {
       let designs = names.indices.filter { topologies[$0]?.text == topology }.map { names[$0] }
-      if owners.count > 1, designs == owners { return "with \(topology) etcd" }
+      if owners.count > 1, designs == owners { return "\(topology) etcd" }
     }
     return Words.listed(owners)
   }

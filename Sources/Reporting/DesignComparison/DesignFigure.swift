@@ -17,6 +17,8 @@ struct DesignFigure {
   let cell: String
   /// `nil` if a count is unknown or only a bound, or if nothing depends on the value.
   let meaning: Meaning?
+  /// The single points of failure behind a tolerance of zero, such as `zone a`.
+  var causes: [String] = []
 
   init(_ text: String, cell: String? = nil, meaning: Meaning? = nil) {
     self.text = text

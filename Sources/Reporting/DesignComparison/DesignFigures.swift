@@ -42,10 +42,11 @@ struct DesignFigures {
     // An unmet requirement has its own row, whichever design states it.
     let errors = summary.errors.count { $0 != Catalog.unmetRequirement.name }
     if errors > 0 {
-      // A generated design has no config, and its only error is the single point of failure.
-      add(
-        "errors", .result, "config errors", DesignFigure("\(errors)"),
-        label: "errors in haplan check", isShown: !isGenerated)
+      add("errors", .result, "config errors", DesignFigure("\(errors)"), isShown: false)
+    }
+    // In a design that is down or has a single point of failure, the opening reports the fault.
+    if errors > 0, assessment.survivesAnyMachine, assessment.status(of: .controlPlane) == .works {
+      addCaveat("Errors", "`haplan check` reports \(errors)")
     }
 
     for case .layer2Network(let level, _) in described.reviewAssumptions {
@@ -130,6 +131,20 @@ struct DesignFigures {
     add(
       "topology", .size, "etcd topology",
       DesignFigure(etcd.topology == "mixed" ? "partly stacked" : etcd.topology))
+    for level in cluster.levelsWidestFirst { addSpread(over: level, in: assessment) }
+  }
+
+  /// Adds the number of voting members in each failure domain, such as `2-1`, which explains most
+  /// tolerances for that type of domain. It is left out unless each member is in exactly one.
+  private mutating func addSpread(over level: String, in assessment: Assessment) {
+    let cluster = assessment.cluster
+    let counts = VoterDistribution(cluster.etcd, at: level, in: cluster).sizes
+    let isEachInOne = !counts.isEmpty && counts.reduce(0, +) == cluster.etcd.voters.count
+    guard cluster.etcd.isComplete, isEachInOne else { return }
+
+    add(
+      "spread/\(level)", .size, "etcd members per \(DomainType(level).noun)",
+      DesignFigure(counts.map(String.init).joined(separator: "-"), meaning: .count(counts.count)))
   }
 
   private mutating func addTolerance(_ assessment: Assessment, components: [ComponentTable.Row]) {
@@ -151,6 +166,14 @@ struct DesignFigures {
         let component = components.first(where: { $0.failureClass == type })
       {
         value = DesignFigure(component.state.tolerance.text)
+      }
+      // The names of a generated design's machines are made up.
+      if value.count == 0, !(isGenerated && type == .machine) {
+        let classes = type == .machine ? [.node, .machine] : [type]
+        let points = assessment.singlePointsOfFailure(of: .controlPlane).certain
+        value.causes =
+          points.filter { classes.contains($0.failureClass) }
+          .map { $0.isDomain ? Words.nameWithType($0) : $0.name }.uniqued
       }
       add(
         "tolerance/\(type.name)", .tolerance,

@@ -8,7 +8,7 @@ extension DesignComparison {
     let impossible = requirementRows.filter { columns(meeting: false, $0).count == names.count }
     if !impossible.isEmpty {
       let subject = names.count == 1 ? "\(names[0]) does not meet" : "\(noDesign) meets"
-      return "\(subject) \(phrase(for: impossible))"
+      return "\(subject) \(phrase(for: impossible))\(lackOfDomains.map { ", because \($0)" } ?? "")"
     }
 
     // A requirement that is not proven for any design cannot tell them apart.
@@ -28,6 +28,15 @@ extension DesignComparison {
 
     let predicate = smallest.count == 1 ? "design that meets" : "designs that meet"
     return "\(subject(smallest, "is", "are")) the smallest \(predicate) \(object)"
+  }
+
+  /// The reason why no design can survive a required failure domain, if each has too few of them.
+  private var lackOfDomains: String? {
+    let row = mainRows.first { row in
+      let spread = figures("spread/\(row.id.trimmingPrefix("tolerance/"))")
+      return isCoveredByVerdict(row) && spread.allSatisfy { $0?.count ?? .max < 3 }
+    }
+    return row.map { "etcd needs members in at least 3 \(Words.plural($0.noun))" }
   }
 
   var requirementRows: [Row] { rows.filter { $0.group == .requirements } }

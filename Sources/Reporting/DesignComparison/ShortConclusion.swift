@@ -2,76 +2,66 @@ internal import Syntax
 
 /// Opens a comparison of more than two designs, in at most two sentences that repeat nothing.
 extension DesignComparison {
-  /// Gives the verdict on the requirements, or else the smallest design for each tolerance. The
-  /// other sentence gives the faults, or else the failures that every design survives.
+  /// Gives the verdict on the requirements, or else the smallest sound design, and then the faults of
+  /// the others. If there are none, it says what all designs survive, and which is the next step up.
   var shortConclusion: String {
-    let leads = mainRows.flatMap(leads).filter { $0.columns.count < names.count }
     let common = commonTolerance(of: knownColumns, in: mainRows)
 
     let clauses: [String?]
     if let requirementVerdict {
       clauses = [requirementVerdict, faults(afterVerdict: true) ?? common]
     } else if let faults = faults(afterVerdict: false) {
-      clauses = [smallestDesigns(leads), faults]
-    } else {
-      // The smallest design overall needs no failures of its own, because `common` names them.
-      let smallest = leads.first(where: \.isCommon).map {
-        ", and \(subject($0.columns, "is", "are")) the smallest"
+      let firstFailures = mainRows.filter { $0.figures.contains { $0?.count ?? 0 > 0 } }.map {
+        (row: $0, count: 1)
       }
+      // If no design survives every type of failure, the one for machines decides.
       clauses = [
-        common.map { $0 + (smallest ?? "") },
-        smallestDesigns(leads.filter { !$0.isCommon }, opening: "Beyond that, the"),
+        smallestDesign(surviving: firstFailures)
+          ?? smallestDesign(surviving: Array(firstFailures.prefix(1))), faults,
       ]
+    } else {
+      let all = Array(names.indices)
+      let smallest = smallest(of: all)
+      let nextSteps = mainRows.map { [(row: $0, count: $0.leastCount(among: all) + 1)] }
+      let nextStep = nextSteps.first { !survivors(of: $0).isEmpty }
+      // The smallest design is named only once, even if it also takes the next step.
+      let isNamedLater =
+        nextStep.map { !Set(survivors(of: $0)).isDisjoint(with: smallest) } ?? false
+      let size =
+        smallest == all || isNamedLater
+        ? "" : ", and \(subject(smallest, "is", "are")) the smallest"
+      clauses = [common.map { $0 + size }, nextStep.flatMap(smallestDesign)]
     }
     return clauses.compactMap { $0.map { $0 + "." } }.joined(separator: " ")
   }
 
-  /// A number of failures that the designs in `columns` survive, and that no smaller design does.
-  private struct Lead {
-    let columns: [Int]
-    let failures: String
-    /// Whether every design survives these failures.
-    let isCommon: Bool
-  }
+  /// Numbers of failures of different types, each of which is survived on its own.
+  private typealias Failures = [(row: Row, count: Int)]
 
-  /// Returns the leads in one row, starting with the fewest failures.
-  private func leads(in row: Row) -> [Lead] {
-    func smallest(surviving count: Int) -> [Int] {
-      self.smallest(of: names.indices.filter { row.figures[$0]?.count ?? 0 >= count })
-    }
-
-    let counts = Set(row.figures.compactMap { $0?.count }).filter { $0 > 0 }.sorted()
-    // A design that also leads with more failures is named only for those.
-    return counts.filter { smallest(surviving: $0) != smallest(surviving: $0 + 1) }.map {
-      Lead(
-        columns: smallest(surviving: $0), failures: "any \(Words.counted($0, row.noun))",
-        isCommon: $0 <= row.leastCount(among: Array(names.indices)))
+  private func survivors(of failures: Failures) -> [Int] {
+    names.indices.filter { column in
+      failures.allSatisfy { $0.row.figures[column]?.count ?? 0 >= $0.count }
     }
   }
 
-  /// Returns the clause for the leads, from the smallest design to the largest; `nil` if there are none.
-  private func smallestDesigns(_ leads: [Lead], opening: String = "The") -> String? {
-    let groups = leads.grouped(by: \.columns).map { leads in
-      (columns: leads[0].columns, failures: Words.listed(leads.map(\.failures), "or"))
-    }.sorted { sizes[$0.columns[0]] < sizes[$1.columns[0]] }
-    guard let first = groups.first else { return nil }
+  /// Returns the clause on the smallest designs that survive the failures; `nil` if none does.
+  private func smallestDesign(surviving failures: Failures) -> String? {
+    let survivors = survivors(of: failures)
+    guard !failures.isEmpty, !survivors.isEmpty else { return nil }
 
-    // A design with an unknown figure may be smaller still.
-    let isCertain = mainRows.flatMap(\.figures).allSatisfy { $0?.meaning != nil }
-    if groups.count == 1 {
-      let isPlural = first.columns.count > 1
-      let verb = isCertain ? (isPlural ? "that survive" : "that survives") : "known to survive"
-      return
-        "\(subject(first.columns, "is", "are")) the smallest \(isPlural ? "designs" : "design") "
-        + "\(verb) the loss of \(first.failures)"
-    }
+    let chosen = smallest(of: survivors)
+    let loss =
+      "the loss of "
+      + Words.listed(failures.map { "any \(Words.counted($0.count, $0.row.noun))" }, "or")
+    if chosen.count == names.count { return "All survive \(loss)" }
 
-    let choices = groups.enumerated().map { index, group in
-      let designs = Words.listed(group.columns.map { names[$0] }, "or")
-      return "\(designs) for \(index == 0 ? "the loss of " : "")\(group.failures)"
-    }
-    let list = choices.dropLast().joined(separator: ", ") + ", and " + choices[choices.count - 1]
-    return "\(opening) smallest \(isCertain ? "" : "proven ")choice is \(list)"
+    // A design with an unknown figure may survive them too.
+    let isCertain = failures.flatMap(\.row.figures).allSatisfy { $0?.meaning != nil }
+    let verb =
+      isCertain ? (chosen.count == 1 ? "that survives" : "that survive") : "known to survive"
+    let designs =
+      "\(chosen == survivors ? "only" : "smallest") \(Words.noun("design", for: chosen.count))"
+    return "\(subject(chosen, "is", "are")) the \(designs) \(verb) \(loss)"
   }
 
   /// Returns the clauses on the designs that a reviewer would reject, or cannot evaluate. A design is
@@ -83,14 +73,18 @@ extension DesignComparison {
     var named: Set<Int> = []
     func add(
       _ meaning: DesignFigure.Meaning?, in figures: [DesignFigure?],
-      verb: (singular: String, plural: String, forAll: String), _ object: String
+      verb: (singular: String, plural: String, forAll: String), _ object: String,
+      withCauses: ([String]) -> String? = { _ in nil }
     ) {
       let columns = names.indices.filter { figures[$0]?.meaning == meaning }
       let unnamed = columns.filter { !named.contains($0) }
       if columns.count == names.count {
         clauses.append("\(clauses.isEmpty ? verb.forAll.capitalizedFirst : verb.forAll) \(object)")
       } else if !unnamed.isEmpty {
-        clauses.append("\(subject(unnamed, verb.singular, verb.plural)) \(object)")
+        // The causes are worth naming if the designs share them.
+        let causes = unnamed.map { figures[$0]?.causes ?? [] }.uniqued
+        let specific = causes.count == 1 && !causes[0].isEmpty ? withCauses(causes[0]) : nil
+        clauses.append("\(subject(unnamed, verb.singular, verb.plural)) \(specific ?? object)")
         named.formUnion(unnamed)
       }
     }
@@ -98,7 +92,9 @@ extension DesignComparison {
     let machines = figures("tolerance/machine")
     add(.down, in: machines, verb: ("is", "are", "all are"), "down with the current config")
     add(nil, in: machines, verb: ("has", "have", "all have"), "an unknown fault tolerance")
-    add(.count(0), in: machines, verb: ("has", "have", "all have"), "a single point of failure")
+    add(
+      .count(0), in: machines, verb: ("has", "have", "all have"), "a single point of failure",
+      withCauses: { "a single point of failure (\(Words.few($0)))" })
 
     for row in requirementRows where !afterVerdict {
       add(
@@ -110,7 +106,7 @@ extension DesignComparison {
     where row.id != "tolerance/machine" && !(afterVerdict && isCoveredByVerdict(row)) {
       add(
         .count(0), in: row.figures, verb: ("does not survive", "do not survive", "none survives"),
-        "every \(row.noun) outage")
+        "every \(row.noun) outage", withCauses: { "the loss of \(Words.listed($0, "or"))" })
     }
     return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
   }

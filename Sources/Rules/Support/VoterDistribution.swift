@@ -1,9 +1,9 @@
-import ClusterModel
-import FaultTolerance
-import Syntax
+package import ClusterModel
+internal import FaultTolerance
+internal import Syntax
 
 /// The distribution of an etcd cluster's voters over the failure domains of one type.
-struct VoterDistribution {
+package struct VoterDistribution {
   let level: String
   /// The number of voters lost with each domain, sorted by name. Redundant domains, such as dual
   /// power feeds, are excluded because losing one of them loses no voter.
@@ -11,7 +11,7 @@ struct VoterDistribution {
   /// The number of voters with no known domain of this type.
   let unnamed: Int
 
-  init(_ etcd: EtcdCluster, at level: String, in cluster: Cluster) {
+  package init(_ etcd: EtcdCluster, at level: String, in cluster: Cluster) {
     self.level = level
     var voters: [(domain: String, count: Int, place: Span)] = []
     var unnamed = 0
@@ -33,6 +33,9 @@ struct VoterDistribution {
 
   /// The distribution for a message, such as `a: 2, b: 1`.
   var counts: String { voters.map { "\($0.domain): \($0.count)" }.joined(separator: ", ") }
+
+  /// The number of voters in each domain, largest first.
+  package var sizes: [Int] { voters.map(\.count).sorted(by: >) }
 
   /// The domain with the most voters. Ties go to the first by name.
   var largestDomain: (domain: String, count: Int, place: Span)? {

@@ -57,9 +57,9 @@ import Testing
   {
     let table = try compare(["stacked", "external"], with: ["table"])
     #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
-    #expect(table.contains("| etcd member (API errors) \\* | unknown | up to 40 s |"), "\(table)")
+    #expect(table.contains("| etcd member (API errors)\\* | unknown | up to 40 s |"), "\(table)")
     #expect(!table.contains("outage after losing"))
-    #expect(table.contains("the scheduler, or delay their failover (external)"))
+    #expect(table.contains("Risk (external): losing an etcd member may restart"))
     #expect(try !compare(["stacked", "four"], with: ["table"]).contains("may restart"))
   }
 
@@ -67,7 +67,7 @@ import Testing
     for format in ["text", "markdown", "html"] {
       let table = try compare(["stacked", "external"], with: ["table", "-o", format])
       #expect(table.ranges(of: "unknown").count == 1, "\(table)")
-      #expect(table.contains("every design: the failover times (API server and load balancer)."))
+      #expect(table.contains("Unknown: the failover time of the API server and load balancer."))
     }
 
     let json = try compare(["stacked", "external"], with: ["table", "-o", "json"])
@@ -79,7 +79,7 @@ import Testing
   @Test func `only the group headings are bold`() throws {
     let table = try compare(["stacked", "external"], with: ["table"])
     #expect(table.matches(of: /\*\*(.*?)\*\*/).map(\.1) == ["Size", "Can lose", "Failover"])
-    #expect(table.contains("| machines \\* | 5 | 8 |"), "\(table)")
+    #expect(table.contains("| machines\\* | 5 | 8 |"), "\(table)")
     #expect(table.contains("| etcd members | 1 | 1 |"), "\(table)")
   }
 
@@ -116,7 +116,7 @@ import Testing
     ),
     (
       ["two", "broken", "four", "external"],
-      "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure."
+      "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure (master-1 and master-2)."
     ),
   ])
   func `more than two designs open with at most two sentences`(names: [String], conclusion: String)
@@ -136,7 +136,7 @@ import Testing
 
     #expect(
       report["conclusion"] as? String == "All survive the loss of any 1 machine or any 1 zone.")
-    #expect(notes.contains("the managed load balancer stays up (nlb)"), "\(notes)")
+    #expect(notes.contains("(nlb): the managed load balancer stays up"), "\(notes)")
     #expect(notes.contains("layer 2 network") && notes.contains("(bare)"), "\(notes)")
   }
 

@@ -16,10 +16,10 @@ import Testing
   /// The command, a text in its output, and one that must be absent.
   static let cases: [(String, String, String)] = [
     ("table --compare a.yaml b.yaml -o csv", "group,figure,a.yaml,b.yaml,differs", "Next"),
-    ("table --compare a.yaml b.yaml", "| machines \\* | 3 | 5 |", "etcd members \\*"),
+    ("table --compare a.yaml b.yaml", "| machines\\* | 3 | 5 |", "etcd members\\*"),
     (
       "table --compare a.yaml b.yaml --survive '2 machines' -o text", "not met not met",
-      "No row differs"
+      "No figure differs"
     ),
     ("report --compare a.yaml b.yaml", "<main> <h1>Comparison of 2", "<dt>Next"),
     ("table --compare a.yaml 2>&1", "needs at least two designs", "machines"),

@@ -117,15 +117,15 @@ import Testing
     let words = ["table", "-o", "text", "--members", "1,2,3,4,5,6"]
     let text = try Haplan.run(words, env: ["COLUMNS": "80"], cwd: directory.url).stdout
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 }, "\(text)")
-    #expect(text.contains("external-6"), "\(text)")
+    // Each design has a row in each section, so that all twelve can be compared.
+    #expect(text.ranges(of: "\nexternal-6 ").count == 3, "\(text)")
   }
 
   @Test(arguments: [
     (
       "--members 2,3,4,5 --topology stacked --zones 3",
-      "The smallest choice is stacked-3 for the loss of any 1 machine or any 1 zone, and stacked-5 for "
-        + "any 2 machines. stacked-2 has a single point of failure; "
-        + "stacked-4 does not survive every zone outage."
+      "stacked-3 is the smallest design that survives the loss of any 1 machine or any 1 zone. "
+        + "stacked-2 has a single point of failure; stacked-4 does not survive the loss of zone a."
     ),
     (
       "--members 3,5,7 --topology stacked --survive 2",
@@ -138,7 +138,13 @@ import Testing
     ),
     (
       "--members 3,4 --zones 2 --survive '1 zone'",
-      "No design meets the requirement \"survive 1 zone\". All survive the loss of any 1 machine."
+      "No design meets the requirement \"survive 1 zone\", because etcd needs members in at least 3 zones. "
+        + "All survive the loss of any 1 machine."
+    ),
+    (
+      "--members 4 --zones 3 --survive '1 zone'",
+      "external-4 needs 3 more machines, and survives the loss of 2 control-plane nodes instead of 1. "
+        + "Both survive the loss of any 1 machine. Neither design meets the requirement \"survive 1 zone\"."
     ),
     (
       "--members 3,5",
@@ -152,7 +158,7 @@ import Testing
     (
       "--members 1,3,4 --topology stacked --zones 3 --survive '1 zone'",
       "Only stacked-3 meets the requirement \"survive 1 zone\". "
-        + "stacked-1 has a single point of failure; stacked-4 does not survive every zone outage."
+        + "stacked-1 has a single point of failure; stacked-4 does not survive the loss of zone a."
     ),
   ])
   func `the opening has the smallest designs and the faults`(options: String, opening: String)

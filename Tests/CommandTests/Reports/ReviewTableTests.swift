@@ -232,7 +232,9 @@ import Testing
     try directory.write("nlb.yaml", nodes + "loadBalancer: {type: cloud}\n")
     let output = try Haplan.run(["table", "--compare", "vip.yaml", "nlb.yaml"], cwd: directory.url)
       .stdout
-    #expect(output.contains("needs one layer 2 network or BGP (vip)"), "\(output)")
-    #expect(output.contains("the managed load balancer stays up (nlb)"), "\(output)")
+    #expect(
+      output.contains("Assumed (vip): the VIP can move between zones, which needs one layer 2"),
+      "\(output)")
+    #expect(output.contains("Assumed (nlb): the managed load balancer stays up"), "\(output)")
   }
 }

@@ -114,6 +114,14 @@ import Testing
     case "nodes": return cells("api-server")[1] == value
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
+    case "spread":
+      let etcd = assessment.cluster.etcd
+      let lost = assessment.elements(of: .domain(type)).map { domain in
+        assessment.elementsDown(afterEach: [[domain]])[0].count { element in
+          element.failureClass == .etcdMember && etcd.voters.contains { $0.name == element.name }
+        }
+      }
+      return value == lost.filter { $0 > 0 }.sorted(by: >).map(String.init).joined(separator: "-")
     case "topology": return own.contains("| etcd (\(value))")
     case "failover" where type == "etcd-election":
       let seconds = assessment.timing(.etcdElection).latestSeconds
