@@ -19,6 +19,8 @@ extension DesignComparison {
         ? "\(names[column]) is down with its current config; run `haplan check` for the cause."
         : "The fault tolerance of \(names[column]) is unknown."
     }
+    sentences += requirementVerdict.map { ["\($0)."] } ?? unmetRequirements
+
     // Of two designs of one size, the weaker is the base, so that the sentence describes a gain.
     func rank(_ column: Int) -> (size: Int, tolerance: Int) {
       (sizes[column], toleranceRows.compactMap { $0.figures[column]?.count }.reduce(0, +))
@@ -32,7 +34,6 @@ extension DesignComparison {
       sentences.append("\(common).")
     }
     sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses
-    sentences += requirementVerdict.map { ["\($0)."] } ?? unmetRequirements
     if !incompleteDesigns.isEmpty {
       sentences.append(
         "Missing facts could change the result for \(Words.listed(incompleteDesigns)); see the notes."
@@ -80,6 +81,8 @@ extension DesignComparison {
 
     let opening = extraMachines == 0 ? "With the same number of machines, " : ""
     let predicates = [cost].compactMap(\.self) + effects
+    if predicates.isEmpty { return [] }
+
     let difference = "\(opening)\(names[column]) \(predicates.joined(separator: ", and "))"
     return [difference, common].compactMap { $0.map { $0 + "." } }
   }
@@ -104,6 +107,13 @@ extension DesignComparison {
       guard let (own, other) = counts(row.figures, of: column, and: base), own != other else {
         continue
       }
+      // The verdict has already said that only one of them survives a required failure.
+      if own + other == 1, requirementVerdict != nil, requirement(on: row) != nil,
+        !hasImpossibleRequirement
+      {
+        continue
+      }
+
       if own == 0 {
         lost.append("every \(row.noun) failure")
       } else if other == 0 {

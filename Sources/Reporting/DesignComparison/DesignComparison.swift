@@ -23,7 +23,7 @@ package struct DesignComparison {
     var values: [String?] { figures.map { $0?.text } }
     var differs: Bool { Set(values).count > 1 }
     /// Whether the designs that it applies to differ, which is what a reader looks for.
-    var isMarked: Bool { Set(values.compactMap(\.self)).count > 1 }
+    var isMarked: Bool { Set(figures.compactMap { $0?.cell }).count > 1 }
     var cells: [String] { figures.map { $0?.cell ?? Self.notApplicable } }
     /// Whether the figure is unknown for every design that it applies to.
     var isUnknown: Bool { figures.allSatisfy { $0?.isUnknown ?? true } }
@@ -102,7 +102,7 @@ package struct DesignComparison {
   private var unknownRowPhrases: [String] {
     allRows.filter { $0.label != nil && $0.isUnknown }.grouped(by: \.group).map { rows in
       switch rows[0].group {
-      case .failover: "the failover time of the \(Words.listed(rows.map(\.title)))"
+      case .failover: "the other failover times (\(Words.listed(rows.map(\.title))))"
       case .tolerance: "the tolerance for \(Words.listed(rows.map(\.noun))) failures"
       case .size, .result, .requirements: "the \(Words.listed(rows.map(\.title)))"
       }

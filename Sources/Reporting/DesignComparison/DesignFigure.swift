@@ -14,7 +14,7 @@ struct DesignFigure {
   /// The value in JSON and CSV.
   let text: String
   /// The value in a table for people, where the row's label or a note can say the rest.
-  let cell: String
+  var cell: String
   /// `nil` if a count is unknown or only a bound, or if nothing depends on the value.
   let meaning: Meaning?
   /// The single points of failure behind a tolerance of zero, such as `zone a`.

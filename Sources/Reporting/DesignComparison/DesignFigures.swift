@@ -106,11 +106,13 @@ struct DesignFigures {
     for result in results {
       let meaning: DesignFigure.Meaning? =
         result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
-      // For generated designs, one note says that no result covers the load balancer.
-      let cell = isGenerated ? result.status.word : result.result
+      // For generated designs, another note already says that no result covers the load balancer.
+      if let scope = result.scope, !isGenerated {
+        addCaveat("Requirements", "checked \(scope.qualifier)")
+      }
       add(
         "requirement/\(result.id)", .requirements, result.text,
-        DesignFigure(result.result, cell: cell, meaning: meaning))
+        DesignFigure(result.result, cell: result.status.word, meaning: meaning))
     }
   }
 
@@ -121,10 +123,15 @@ struct DesignFigures {
       cluster.isControlPlaneComplete
         ? DesignFigure("\(count)", meaning: .count(count)) : DesignFigure("at least \(count)")
     }
-    add("machines", .size, "machines", figure(assessment.elements(of: .machine).count))
+    var machines = figure(assessment.elements(of: .machine).count)
+    if let datastore = cluster.stated.otherDatastore, !cluster.stated.usesSQLite {
+      machines.cell += " plus \(datastore.value)"
+    }
+    add("machines", .size, "machines", machines)
     add(
       "nodes", .size, "control-plane nodes",
       figure(cluster.nodes.indices.count(where: cluster.isControlPlaneNode)))
+    addLoadBalancers(assessment)
     guard cluster.datastoreName == nil else { return }
     let members = etcd.voters.map { "\($0) (\(cluster.etcd.quorum))" } ?? "unknown"
     add("members", .size, "etcd members (quorum)", DesignFigure(members))
@@ -132,6 +139,18 @@ struct DesignFigures {
       "topology", .size, "etcd topology",
       DesignFigure(etcd.topology == "mixed" ? "partly stacked" : etcd.topology))
     for level in cluster.levelsWidestFirst { addSpread(over: level, in: assessment) }
+  }
+
+  private mutating func addLoadBalancers(_ assessment: Assessment) {
+    let shared = assessment.cluster.balancers.filter { $0.kind != .nodeLocal }
+    if shared.isEmpty { return }
+
+    let kinds = shared.grouped(by: \.kind).map { group in
+      group[0].kind == .other ? "\(group.count)" : "\(group.count) \(group[0].kind.rawValue)"
+    }
+    let bound = assessment.entryPoint.isUncounted ? "at least " : ""
+    add(
+      "loadBalancers", .size, "load balancers", DesignFigure(bound + kinds.joined(separator: ", ")))
   }
 
   /// Adds the number of voting members in each failure domain, such as `2-1`, which explains most

@@ -5,10 +5,10 @@ extension DesignComparison {
   /// The clause on the requirements; `nil` unless it can name the designs that meet them all, or a
   /// requirement that none meets.
   var requirementVerdict: String? {
-    let impossible = requirementRows.filter { columns(meeting: false, $0).count == names.count }
-    if !impossible.isEmpty {
+    if hasImpossibleRequirement {
       let subject = names.count == 1 ? "\(names[0]) does not meet" : "\(noDesign) meets"
-      return "\(subject) \(phrase(for: impossible))\(lackOfDomains.map { ", because \($0)" } ?? "")"
+      return
+        "\(subject) \(phrase(for: impossibleRequirements))\(lackOfDomains.map { ", because \($0)" } ?? "")"
     }
 
     // A requirement that is not proven for any design cannot tell them apart.
@@ -44,9 +44,20 @@ extension DesignComparison {
   /// Returns whether every design misses the requirement to survive one failure of a tolerance
   /// row's type. The verdict then already says that none survives it.
   func isCoveredByVerdict(_ tolerance: Row) -> Bool {
-    let id = "requirement/control-plane/\(tolerance.id.trimmingPrefix("tolerance/"))=1"
-    return figures(id).allSatisfy { $0?.meaning == .requirement(isMet: false) }
+    requirement(on: tolerance).map { columns(meeting: false, $0).count == names.count } ?? false
   }
+
+  /// Returns the requirement to survive one failure of a tolerance row's type, if there is one.
+  func requirement(on tolerance: Row) -> Row? {
+    let id = "requirement/control-plane/\(tolerance.id.trimmingPrefix("tolerance/"))=1"
+    return rows.first { $0.id == id }
+  }
+
+  private var impossibleRequirements: [Row] {
+    requirementRows.filter { columns(meeting: false, $0).count == names.count }
+  }
+
+  var hasImpossibleRequirement: Bool { !impossibleRequirements.isEmpty }
 
   /// "Neither design" or "No design".
   private var noDesign: String { names.count == 2 ? "Neither design" : "No design" }

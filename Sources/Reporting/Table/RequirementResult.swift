@@ -25,7 +25,7 @@ package struct RequirementResult {
   private(set) var loss: String?
   /// The failures that break the requirement; empty if there are none.
   let witness: [Element]
-  private let scope: RequirementOutcome.Scope?
+  let scope: RequirementOutcome.Scope?
 
   /// The status with its scope, such as `met for etcd and the API servers only`.
   package var result: String { status.word + (scope.map { " \($0.qualifier)" } ?? "") }

@@ -67,13 +67,13 @@ import Testing
     for format in ["text", "markdown", "html"] {
       let table = try compare(["stacked", "external"], with: ["table", "-o", format])
       #expect(table.ranges(of: "unknown").count == 1, "\(table)")
-      #expect(table.contains("Unknown: the failover time of the API server and load balancer."))
+      #expect(table.contains("Unknown: the other failover times (API server and load balancer)."))
     }
 
     let json = try compare(["stacked", "external"], with: ["table", "-o", "json"])
     #expect(json.contains("failover/api-server") && json.contains("smallestOutage"))
     let csv = try compare(["stacked", "external"], with: ["table", "-o", "csv"])
-    #expect(csv.contains("Failover,API server,unknown,unknown,false"), "\(csv)")
+    #expect(csv.contains("Failover,\"API server\",unknown,unknown,false"), "\(csv)")
   }
 
   @Test func `only the group headings are bold`() throws {
@@ -150,7 +150,21 @@ import Testing
       "stacked.yaml": "masters: 3\netcd: stacked\n", "two.yaml": "masters: 2\netcd: stacked\n",
     ])
     let table = try directory.haplan("table --compare stacked.yaml two.yaml \(options)").stdout
-    #expect(table.contains(verdict) && table.ranges(of: "meet").count == 1, "\(table)")
+    #expect(table.hasPrefix(verdict) && table.ranges(of: "meet").count == 1, "\(table)")
+  }
+
+  @Test func `the trade-off does not repeat the verdict, and a note has its scope`() throws {
+    let directory = try TemporaryDirectory(files: [
+      "two.yaml": "masters: {zones: {a: 2, b: 1}}\netcd: stacked\n",
+      "three.yaml": "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n",
+    ])
+    let table = try directory.haplan("table --compare two.yaml three.yaml --survive '1 zone'")
+      .stdout
+
+    #expect(table.prefix { $0 != "\n" }.ranges(of: "1 zone").count == 1, "\(table)")
+    #expect(table.contains("| etcd members per zone\\* | 2-1 | 1-1-1 |"), "\(table)")
+    #expect(table.contains("| not met | met |"), "\(table)")
+    #expect(table.contains("(three): checked for etcd and the API servers only"), "\(table)")
   }
 
   @Test func `the report folds each design`() throws {

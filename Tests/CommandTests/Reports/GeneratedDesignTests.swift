@@ -143,8 +143,8 @@ import Testing
     ),
     (
       "--members 4 --zones 3 --survive '1 zone'",
-      "external-4 needs 3 more machines, and survives the loss of 2 control-plane nodes instead of 1. "
-        + "Both survive the loss of any 1 machine. Neither design meets the requirement \"survive 1 zone\"."
+      "Neither design meets the requirement \"survive 1 zone\". external-4 needs 3 more machines, and "
+        + "survives the loss of 2 control-plane nodes instead of 1. Both survive the loss of any 1 machine."
     ),
     (
       "--members 3,5",

@@ -114,6 +114,9 @@ import Testing
     case "nodes": return cells("api-server")[1] == value
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
+    case "loadBalancers":
+      let count = value.matches(of: /\d+/).compactMap { Int($0.0) }.reduce(0, +)
+      return count == assessment.cluster.balancers.count { $0.kind != .nodeLocal }
     case "spread":
       let etcd = assessment.cluster.etcd
       let lost = assessment.elements(of: .domain(type)).map { domain in
