@@ -1,5 +1,4 @@
-package import Reporting
-internal import Syntax
+package import Syntax
 internal import SystemCalls
 
 /// Locates the git repository that contains the current directory.

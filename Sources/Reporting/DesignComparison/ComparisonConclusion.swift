@@ -55,6 +55,13 @@ extension DesignComparison {
     return columns.filter { sizes[$0] == least }
   }
 
+  /// Returns the noun for `smallest(of:)`, which cannot rank a design of unknown size.
+  func noun(forSmallestOf columns: [Int]) -> String {
+    let isEachSizeKnown = columns.allSatisfy { sizes[$0] != .max }
+    let noun = Words.noun("design", for: smallest(of: columns).count)
+    return "smallest \(noun)\(isEachSizeKnown ? "" : " of known size")"
+  }
+
   private var toleranceRows: [Row] { rows.filter { $0.group == .tolerance } }
 
   /// The tolerances for whole machines of any kind, and for failure domains.

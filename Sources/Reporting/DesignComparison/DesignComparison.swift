@@ -34,7 +34,7 @@ package struct DesignComparison {
     }
   }
 
-  /// The sections of the table. The raw value is the heading.
+  /// The sections of the table. The raw value is the name in JSON and CSV.
   enum Group: String, CaseIterable {
     case size = "Size"
     case tolerance = "Can lose"
@@ -51,11 +51,16 @@ package struct DesignComparison {
   /// The designs that lack facts which could change their tolerance.
   private(set) var incompleteDesigns: [String] = []
 
-  /// The rows for people by section, without empty sections.
+  /// The rows for people by section, without empty sections. The requirements decide a review, so they
+  /// come first.
   var groups: [(title: String, rows: [Row])] {
     let shown = allRows.filter { $0.label != nil && !$0.isUnknown }
-    return Group.allCases.map { group in (group.rawValue, shown.filter { $0.group == group }) }
-      .filter { !$0.1.isEmpty }
+    let order: [Group] = [.requirements, .size, .tolerance, .failover, .result]
+    return order.compactMap { group in
+      let rows = shown.filter { $0.group == group }
+      let isAvailability = group == .result && !rows.contains { $0.id == "cost" }
+      return rows.isEmpty ? nil : (isAvailability ? "Availability" : group.rawValue, rows)
+    }
   }
 
   /// Every row in the order of the sections, for JSON and CSV.
@@ -88,8 +93,7 @@ package struct DesignComparison {
       incompleteDesigns = []
     }
 
-    // In a generated design, only the load balancer is unknown, and a note already says so.
-    for phrase in unknownRowPhrases where premises == nil {
+    for phrase in unknownRowPhrases {
       caveats += names.map { (.init(label: "Unknown", text: phrase), $0) }
     }
 
@@ -98,11 +102,14 @@ package struct DesignComparison {
     notes = ordered.grouped(by: \.line.label).flatMap(notes(for:))
   }
 
-  /// The phrases that stand in for the rows that are unknown for every design.
+  /// The phrases that stand in for the rows that are unknown for every design. Another note covers those
+  /// that depend on the load balancer.
   private var unknownRowPhrases: [String] {
-    allRows.filter { $0.label != nil && $0.isUnknown }.grouped(by: \.group).map { rows in
+    allRows.filter { $0.label != nil && $0.isUnknown && $0.figures.contains(.unknown) }.grouped(
+      by: \.group
+    ).map { rows in
       switch rows[0].group {
-      case .failover: "the other failover times (\(Words.listed(rows.map(\.title))))"
+      case .failover: "the time for \(Words.listed(rows.map(\.title))) failover"
       case .tolerance: "the tolerance for \(Words.listed(rows.map(\.noun))) failures"
       case .size, .result, .requirements: "the \(Words.listed(rows.map(\.title)))"
       }

@@ -1,7 +1,7 @@
 internal import FaultTolerance
 
 /// One cell of a comparison.
-struct DesignFigure {
+struct DesignFigure: Equatable {
   /// The meaning of a cell, for the conclusion.
   enum Meaning: Equatable {
     case count(Int)
@@ -10,11 +10,13 @@ struct DesignFigure {
   }
 
   static let unknown = DesignFigure("unknown")
+  /// A time that is unknown only for lack of the load balancer's config.
+  static let setByLoadBalancer = DesignFigure("unknown", cell: "depends on LB")
 
   /// The value in JSON and CSV.
   let text: String
   /// The value in a table for people, where the row's label or a note can say the rest.
-  var cell: String
+  let cell: String
   /// `nil` if a count is unknown or only a bound, or if nothing depends on the value.
   let meaning: Meaning?
   /// The single points of failure behind a tolerance of zero, such as `zone a`.

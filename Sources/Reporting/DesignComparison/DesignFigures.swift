@@ -17,6 +17,8 @@ struct DesignFigures {
   /// Whether the design comes from options. It then has no load balancer on purpose, so that is not
   /// a missing fact.
   private let isGenerated: Bool
+  /// Whether nothing is known about a load balancer. One note then stands for all that follows from it.
+  private let lacksLoadBalancer: Bool
 
   /// `variants` are the same design under the requirements of the other designs.
   init(_ described: Assessment, variants: [Assessment], isGenerated: Bool) {
@@ -27,9 +29,10 @@ struct DesignFigures {
       !isGenerated && (described.typicalTopology != nil || !assessment.coversClientAccess)
 
     var summary = described.summaryWithoutFix
-    if isGenerated { summary.unknown.removeAll(where: \.isAboutClientAccess) }
+    lacksLoadBalancer = isGenerated || summary.unknown.contains(.clientAccess(balancersFound: 0))
+    if lacksLoadBalancer { summary.unknown.removeAll(where: \.isAboutClientAccess) }
     caveats = [Summary.Line]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
-    if isGenerated { addCaveat(Self.notCovered, "the load balancer (LB)") }
+    if lacksLoadBalancer { addCaveat(Self.notCovered, "the load balancer (LB)") }
     if assessment.cluster.spansSites { addCaveat(Self.notCovered, "latency between sites") }
 
     addSize(assessment)
@@ -98,7 +101,7 @@ struct DesignFigures {
       "downtime", .result, "downtime",
       DesignFigure(downtime, cell: assessment.yearlyDowntime(unavailability: share)),
       label: "downtime per year")
-    addCaveat("Failure rates", assessment.failureRatePhrases.joined(separator: ", "))
+    addCaveat("Failure rates", assessment.briefFailureRatePhrases.joined(separator: ", "))
     addCaveat(Self.notCovered, "downtime from other failures, failover or maintenance")
   }
 
@@ -106,8 +109,7 @@ struct DesignFigures {
     for result in results {
       let meaning: DesignFigure.Meaning? =
         result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
-      // For generated designs, another note already says that no result covers the load balancer.
-      if let scope = result.scope, !isGenerated {
+      if let scope = result.scope, !(lacksLoadBalancer && scope == .withoutClientAccess) {
         addCaveat("Requirements", "checked \(scope.qualifier)")
       }
       add(
@@ -125,7 +127,8 @@ struct DesignFigures {
     }
     var machines = figure(assessment.elements(of: .machine).count)
     if let datastore = cluster.stated.otherDatastore, !cluster.stated.usesSQLite {
-      machines.cell += " plus \(datastore.value)"
+      // The database's own machines are unknown, so the size cannot be ranked.
+      machines = DesignFigure(machines.text, cell: "\(machines.text) plus \(datastore.value)")
     }
     add("machines", .size, "machines", machines)
     add(
@@ -186,8 +189,8 @@ struct DesignFigures {
       {
         value = DesignFigure(component.state.tolerance.text)
       }
-      // The names of a generated design's machines are made up.
-      if value.count == 0, !(isGenerated && type == .machine) {
+      // A machine that the input only counts has a made-up name.
+      if value.count == 0, type != .machine || !cluster.nodes.contains(where: \.isUnnamed) {
         let classes = type == .machine ? [.node, .machine] : [type]
         let points = assessment.singlePointsOfFailure(of: .controlPlane).certain
         value.causes =
@@ -208,23 +211,29 @@ struct DesignFigures {
   }
 
   private mutating func addFailover(_ assessment: Assessment, table: ComponentTable) {
-    let unknown = isGenerated ? DesignFigure("unknown", cell: "depends on LB") : .unknown
-    func figure(_ time: String?) -> DesignFigure { time.map { DesignFigure($0) } ?? unknown }
-
+    let election = assessment.timing(.etcdElection).spoken
     for row in table.rows where row.canFailOver && !row.isSecondaryEtcd {
-      let id = "failover/\(row.failureClass.name)"
-      let title = Words.noun(of: row.failureClass)
-      guard row.failureClass == .etcdMember else {
-        add(id, .failover, title, figure(row.failover))
-        continue
+      let isMember = row.failureClass == .etcdMember
+      let time = isMember ? Self.clientErrorsAfterMemberLoss(assessment) : row.failover
+      // Apart from an election, a client waits only for the load balancer's health checks and its VIP.
+      let dependsOnBalancer =
+        isMember ? election != nil : [.apiServer, .loadBalancer].contains(row.failureClass)
+      let figure =
+        time.map { DesignFigure($0) } ?? (dependsOnBalancer ? .setByLoadBalancer : .unknown)
+      if time == nil, dependsOnBalancer, !lacksLoadBalancer {
+        addCaveat(
+          Self.notCovered, "the failover times that depend on the config of the load balancer (LB)")
       }
 
-      let election = assessment.timing(.etcdElection).spoken.map { DesignFigure($0) }
-      add("failover/etcd-election", .failover, "etcd election", election ?? .unknown)
+      if isMember {
+        add(
+          "failover/etcd-election", .failover, "etcd election",
+          election.map { DesignFigure($0) } ?? .unknown)
+      }
       add(
-        id, .failover, title, figure(Self.clientErrorsAfterMemberLoss(assessment)),
-        label: "etcd member (API errors)")
-      if table.reconnection != nil, assessment.failover.memberLossMayRestartLeaders {
+        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass), figure,
+        label: isMember ? "etcd member (API errors)" : nil)
+      if isMember, table.reconnection != nil, assessment.failover.memberLossMayRestartLeaders {
         addCaveat(
           "Risk",
           "losing an etcd member may restart the controller manager and the scheduler, or delay their failover"

@@ -26,8 +26,9 @@ extension DesignComparison {
     let smallest = smallest(of: others)
     if smallest == others { return "Only \(subject(others, "meets", "meet")) \(object)" }
 
-    let predicate = smallest.count == 1 ? "design that meets" : "designs that meet"
-    return "\(subject(smallest, "is", "are")) the smallest \(predicate) \(object)"
+    let verb = smallest.count == 1 ? "meets" : "meet"
+    return
+      "\(subject(smallest, "is", "are")) the \(noun(forSmallestOf: others)) that \(verb) \(object)"
   }
 
   /// The reason why no design can survive a required failure domain, if each has too few of them.

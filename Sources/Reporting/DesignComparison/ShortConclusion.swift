@@ -60,7 +60,8 @@ extension DesignComparison {
     let verb =
       isCertain ? (chosen.count == 1 ? "that survives" : "that survive") : "known to survive"
     let designs =
-      "\(chosen == survivors ? "only" : "smallest") \(Words.noun("design", for: chosen.count))"
+      chosen == survivors
+      ? "only \(Words.noun("design", for: chosen.count))" : noun(forSmallestOf: survivors)
     return "\(subject(chosen, "is", "are")) the \(designs) \(verb) \(loss)"
   }
 

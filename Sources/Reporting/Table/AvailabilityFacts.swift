@@ -42,6 +42,17 @@ extension Assessment {
   /// The rates behind the availability.
   var failureRatePhrases: [String] { failureRates.map(phrase) }
 
+  /// The rates by type, which read the same for any design, unless one has more details.
+  var briefFailureRatePhrases: [String] {
+    guard let rates = cluster.stated.failureRates, rates.elements.isEmpty,
+      rates.classes.values.allSatisfy({ $0.repairHours == nil })
+    else { return failureRatePhrases }
+
+    return rates.classes.sorted { $0.key < $1.key }.map { name, rate in
+      "each \(Words.noun(of: FailureClass(name))) \(Self.downShare(rate))"
+    }
+  }
+
   /// The causes of downtime that the availability omits.
   var availabilityOmissions: [String] {
     let processes: [FailureClass] = [.etcdMember, .apiServer, .loadBalancer]
@@ -97,16 +108,20 @@ extension Assessment {
     return "\(noun) \(Words.few(elements.map(\.name)))"
   }
 
-  /// Returns a phrase such as `each node down 1% of the time`. If the repair time (MTTR) is known,
-  /// it adds that and the mean time between failures (MTBF).
-  private func phrase(_ rate: FailureRate, _ elements: [Element]) -> String {
-    let subject = subject(for: elements)
+  private static func downShare(_ rate: FailureRate) -> String {
     // Two digits would round 99.5% up to 100%.
     let percentage =
       rate.unavailability > 0.5
       ? RequirementResult.percent(rate.unavailability)
       : SignificantDigits.two(rate.unavailability * 100) + "%"
-    let share = "down \(percentage) of the time"
+    return "down \(percentage) of the time"
+  }
+
+  /// Returns a phrase such as `each node down 1% of the time`. If the repair time (MTTR) is known,
+  /// it adds that and the mean time between failures (MTBF).
+  private func phrase(_ rate: FailureRate, _ elements: [Element]) -> String {
+    let subject = subject(for: elements)
+    let share = Self.downShare(rate)
     guard let repair = rate.repairHours, rate.unavailability > 0 else {
       return "\(subject) \(share)"
     }

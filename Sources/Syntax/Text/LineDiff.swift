@@ -10,6 +10,7 @@ package enum LineDiff {
   /// The limit on the edit distance D.
   static let maxEditDistance = 800
 
+  /// Returns the changes that turn `old` into `new`, in order.
   package static func changes<Line: Equatable>(from old: [Line], to new: [Line]) -> [Change] {
     let commonPrefixCount = zip(old, new).prefix { $0 == $1 }.count
     let most = min(old.count, new.count) - commonPrefixCount

@@ -43,7 +43,7 @@ import Testing
   @Test func `a comparison states its failure rates`() throws {
     let text = try run("table --compare --assume machine=0.02 elm.yaml talconfig.yaml").stdout
     #expect(
-      text.contains("down 2% of the time") && text.contains("Left out of the availability:"),
+      text.contains("down 2% of the time") && text.contains("downtime from other failures"),
       "\(text)")
   }
 

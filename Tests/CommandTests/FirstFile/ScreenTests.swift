@@ -269,7 +269,7 @@ import Testing
     let output = try run(["check"], on: "name: b\nmasters: 3\netcd: stacked\nfaultTolerance: 2\n")
     #expect(
       output.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(
-        "any 1 machine, but does not meet the requirement to survive 2 "))
+        "any 1 machine, but the cluster does not meet the requirement to survive 2 "))
     #expect(!output.contains("master-"), "\(output)")
   }
 

@@ -57,7 +57,8 @@ import Testing
   {
     let table = try compare(["stacked", "external"], with: ["table"])
     #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
-    #expect(table.contains("| etcd member (API errors)\\* | unknown | up to 40 s |"), "\(table)")
+    #expect(
+      table.contains("| etcd member (API errors)\\* | depends on LB | up to 40 s |"), "\(table)")
     #expect(!table.contains("outage after losing"))
     #expect(table.contains("Risk (external): losing an etcd member may restart"))
     #expect(try !compare(["stacked", "four"], with: ["table"]).contains("may restart"))
@@ -66,8 +67,9 @@ import Testing
   @Test func `a row that is unknown for every design is only named in a note`() throws {
     for format in ["text", "markdown", "html"] {
       let table = try compare(["stacked", "external"], with: ["table", "-o", format])
-      #expect(table.ranges(of: "unknown").count == 1, "\(table)")
-      #expect(table.contains("Unknown: the other failover times (API server and load balancer)."))
+      #expect(
+        table.ranges(of: "depends on LB").count == 1 && !table.contains("unknown"), "\(table)")
+      #expect(table.contains("Not covered: the failover times that depend on the config"))
     }
 
     let json = try compare(["stacked", "external"], with: ["table", "-o", "json"])
@@ -116,7 +118,7 @@ import Testing
     ),
     (
       ["two", "broken", "four", "external"],
-      "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure (master-1 and master-2)."
+      "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure."
     ),
   ])
   func `more than two designs open with at most two sentences`(names: [String], conclusion: String)
@@ -153,7 +155,7 @@ import Testing
     #expect(table.hasPrefix(verdict) && table.ranges(of: "meet").count == 1, "\(table)")
   }
 
-  @Test func `the trade-off does not repeat the verdict, and a note has its scope`() throws {
+  @Test func `the trade-off does not repeat the verdict, and a note limits it`() throws {
     let directory = try TemporaryDirectory(files: [
       "two.yaml": "masters: {zones: {a: 2, b: 1}}\netcd: stacked\n",
       "three.yaml": "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n",
@@ -164,7 +166,29 @@ import Testing
     #expect(table.prefix { $0 != "\n" }.ranges(of: "1 zone").count == 1, "\(table)")
     #expect(table.contains("| etcd members per zone\\* | 2-1 | 1-1-1 |"), "\(table)")
     #expect(table.contains("| not met | met |"), "\(table)")
-    #expect(table.contains("(three): checked for etcd and the API servers only"), "\(table)")
+    #expect(table.contains("Not covered: the load balancer (LB)"), "\(table)")
+  }
+
+  @Test func `an unknown time that no load balancer decides is named`() throws {
+    let spec =
+      "controlPlane: {count: 3, scheduler: {flags: {leader-elect-lease-duration: $LEASE}}}\n"
+    let directory = try TemporaryDirectory(files: ["a.yaml": spec, "b.yaml": spec])
+    let table = try directory.haplan("table --compare a.yaml b.yaml").stdout
+    #expect(
+      table.contains("the time for scheduler failover") && !table.contains("| scheduler"),
+      "\(table)")
+  }
+
+  @Test func `a design with a database of unknown size is not the smallest`() throws {
+    let directory = try TemporaryDirectory(files: [
+      "sql.yaml": "controlPlane: {count: 2}\ndatastore: postgres\n", "three.yaml": "masters: 3\n",
+      "one.yaml": "masters: [cp1]\n",
+    ])
+    let table = try directory.haplan("table --compare sql.yaml three.yaml one.yaml").stdout
+    #expect(
+      table.hasPrefix("three is the smallest design of known size")
+        && table.contains("2 plus postgres"), "\(table)")
+    #expect(table.contains("one has a single point of failure (cp1)"), "\(table)")
   }
 
   @Test func `the report folds each design`() throws {

@@ -1,5 +1,5 @@
 internal import Rules
-internal import Syntax
+package import Syntax
 
 /// Renders a check report as GitHub Actions annotations.
 package enum CheckGitHub {

@@ -1,5 +1,5 @@
 internal import Rules
-internal import Syntax
+package import Syntax
 
 /// GitLab's Code Quality report: a JSON array.
 package enum CheckGitLab {

@@ -1,5 +1,5 @@
 internal import Rules
-internal import Syntax
+package import Syntax
 
 /// SARIF 2.1.0 (OASIS), for code scanning and editors.
 package struct CheckSARIF {

@@ -1,5 +1,5 @@
 package import Rules
-internal import Syntax
+package import Syntax
 
 /// Identifies findings across runs. A fingerprint is unique within a report, and does not change
 /// when lines move or a message is reworded.
