@@ -118,8 +118,7 @@ struct EditLog {
   private mutating func merge(
     _ values: [Finding.FlagValue], of entry: FixResult.Entry, intoFixAt index: Int
   ) {
-    let earlier = fixes[index].values
-    let unchanged = earlier.filter { old in !values.contains { $0.name == old.name } }
+    let unchanged = fixes[index].values.filter { old in !values.contains { $0.name == old.name } }
     let finalValues = unchanged + values
     let settings = finalValues.map { "--\($0.name) to \($0.value)" }.uniqued
 
@@ -127,9 +126,8 @@ struct EditLog {
     fixes[index].entry.title = "set \(Words.listed(settings))"
     if entry.isUnsafe { fixes[index].entry.isUnsafe = true }
 
-    // If the later fix also edits another component, the line must not name only the first.
-    let hasNewOwner = values.contains { value in !earlier.contains { $0.owner == value.owner } }
-    guard hasNewOwner else { return }
+    // The fix for a requirement may also add the flags to another component, and its title names them all.
+    guard entry.rule == Catalog.unmetRequirement.name else { return }
     if unchanged.isEmpty { fixes[index].entry.title = entry.title }
     for (path, own) in items {
       for position in own.indices where own[position].fix == index {
