@@ -181,8 +181,9 @@ import Testing
 
   @Test func `a design with a database of unknown size is not the smallest`() throws {
     let directory = try TemporaryDirectory(files: [
-      "sql.yaml": "controlPlane: {count: 2}\ndatastore: postgres\n", "three.yaml": "masters: 3\n",
-      "one.yaml": "masters: [cp1]\n",
+      "sql.yaml": "controlPlane: {count: 2}\ndatastore: postgres\n",
+      "three.yaml": "masters: 3\netcd: stacked\n",
+      "one.yaml": "masters: [cp1]\netcd: stacked\n",
     ])
     let table = try directory.haplan("table --compare sql.yaml three.yaml one.yaml").stdout
     #expect(

@@ -94,6 +94,21 @@ import Testing
     return "up to \(Int(longest.rounded(.up))) s"
   }
 
+  /// Returns whether a spread such as `2-1` has every voting member, and predicts the loss of quorum.
+  private static func isSpread(_ value: String, over type: String, _ assessment: Assessment) -> Bool
+  {
+    let etcd = assessment.cluster.etcd
+    let counts: [Int] = value.split(separator: "-").compactMap { Int($0) }
+    let fatalDomains: Int = assessment.elements(of: .domain(type)).count { domain in
+      assessment.afterFailing([domain])[.etcdQuorum] == .down
+    }
+    let tooLarge: Int = counts.count { $0 > etcd.tolerance }
+    // A dependency, such as shared storage, can take etcd down with any other domain too.
+    let predictsQuorum =
+      assessment.cluster.dependencies.isEmpty ? tooLarge == fatalDomains : tooLarge <= fatalDomains
+    return counts.reduce(0, +) == etcd.voters.count && predictsQuorum
+  }
+
   private static func agrees(
     _ row: Comparison.Row, _ value: String, with own: String, _ assessment: Assessment
   ) -> Bool {
@@ -117,14 +132,7 @@ import Testing
     case "loadBalancers":
       let count = value.matches(of: /\d+/).compactMap { Int($0.0) }.reduce(0, +)
       return count == assessment.cluster.balancers.count { $0.kind != .nodeLocal }
-    case "spread":
-      let etcd = assessment.cluster.etcd
-      let lost = assessment.elements(of: .domain(type)).map { domain in
-        assessment.elementsDown(afterEach: [[domain]])[0].count { element in
-          element.failureClass == .etcdMember && etcd.voters.contains { $0.name == element.name }
-        }
-      }
-      return value == lost.filter { $0 > 0 }.sorted(by: >).map(String.init).joined(separator: "-")
+    case "spread": return isSpread(value, over: type, assessment)
     case "topology": return own.contains("| etcd (\(value))")
     case "failover" where type == "etcd-election":
       let seconds = assessment.timing(.etcdElection).latestSeconds
