@@ -46,7 +46,7 @@ enum ClientPath {
     }
 
     // Without controlPlaneEndpoint, kubeadm puts the first node's address in the kubeconfig files.
-    // That is no fault of the config if haplan only assumes that there are other nodes.
+    // The config is not at fault if haplan only assumes that there are other nodes.
     let isTopologyAssumed = cluster.stated.isSupposed
     if !isTopologyAssumed, cluster.configWithoutEndpoint != nil { return .server(0) }
 

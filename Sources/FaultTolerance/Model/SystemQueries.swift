@@ -48,7 +48,7 @@ extension SystemModel {
   /// Returns the status of a service, given the evaluated formulas.
   func status(of service: Service, in states: FormulaStates) -> ServiceStatus {
     if states.holds(downCondition(of: service)) { return .down }
-    // A best-case condition that does not hold is no proof that the service is up.
+    // A best-case condition that does not hold does not prove that the service is up.
     if case .when? = failing[service] { return .works }
     return .unknown(unknownReason(of: service))
   }

@@ -5,34 +5,39 @@ extension DesignComparison {
   /// Gives the verdict on the requirements, or else the smallest sound design, and then the faults of
   /// the others. If there are none, it says what all designs survive, and which is the next step up.
   var shortConclusion: String {
-    let common = commonTolerance(of: knownColumns, in: mainRows)
-
-    let clauses: [String?]
-    if let requirementVerdict {
-      clauses = [requirementVerdict, faults(afterVerdict: true) ?? common]
-    } else if let faults = faults(afterVerdict: false) {
-      let firstFailures = mainRows.filter { $0.figures.contains { $0?.count ?? 0 > 0 } }.map {
-        (row: $0, count: 1)
+    let clauses: [String?] =
+      if let requirementVerdict {
+        [requirementVerdict, faults(afterVerdict: true) ?? sharedTolerance]
+      } else if let faults = faults(afterVerdict: false) {
+        [smallestSoundDesign, faults]
+      } else {
+        sharedToleranceAndNextStep
       }
-      // If no design survives every type of failure, the one for machines decides.
-      clauses = [
-        smallestDesign(surviving: firstFailures)
-          ?? smallestDesign(surviving: Array(firstFailures.prefix(1))), faults,
-      ]
-    } else {
-      let all = Array(names.indices)
-      let smallest = smallest(of: all)
-      let nextSteps = mainRows.map { [(row: $0, count: $0.leastCount(among: all) + 1)] }
-      let nextStep = nextSteps.first { !survivors(of: $0).isEmpty }
-      // The smallest design is named only once, even if it also takes the next step.
-      let isNamedLater =
-        nextStep.map { !Set(survivors(of: $0)).isDisjoint(with: smallest) } ?? false
-      let size =
-        smallest == all || isNamedLater
-        ? "" : ", and \(subject(smallest, "is", "are")) the smallest"
-      clauses = [common.map { $0 + size }, nextStep.flatMap(smallestDesign)]
-    }
     return clauses.compactMap { $0.map { $0 + "." } }.joined(separator: " ")
+  }
+
+  private var sharedTolerance: String? { commonTolerance(of: knownColumns, in: mainRows) }
+
+  /// The clause on the smallest design that survives one failure of each type, or else one machine's.
+  private var smallestSoundDesign: String? {
+    let survivableRows = mainRows.filter { row in row.figures.contains { $0?.count ?? 0 > 0 } }
+    let failures = survivableRows.map { (row: $0, count: 1) }
+    return smallestDesign(surviving: failures)
+      ?? smallestDesign(surviving: Array(failures.prefix(1)))
+  }
+
+  private var sharedToleranceAndNextStep: [String?] {
+    let all = Array(names.indices)
+    let oneMoreFailure = mainRows.map { [(row: $0, count: $0.leastCount(among: all) + 1)] }
+    let nextStep = oneMoreFailure.first { !survivors(of: $0).isEmpty } ?? []
+
+    // The smallest design is named only once, even if it also takes the next step.
+    let smallest = smallest(of: all)
+    let isNamedLater =
+      !nextStep.isEmpty && survivors(of: nextStep).contains(where: smallest.contains)
+    let size =
+      smallest == all || isNamedLater ? "" : ", and \(subject(smallest, "is", "are")) the smallest"
+    return [sharedTolerance.map { $0 + size }, smallestDesign(surviving: nextStep)]
   }
 
   /// Numbers of failures of different types, each of which is survived on its own.

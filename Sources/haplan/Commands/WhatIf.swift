@@ -72,7 +72,7 @@ struct WhatIf: ClusterCommand {
     throw ValidationError("\(problem); to simulate a failure, pass --fail \(list)")
   }
 
-  /// Returns whether an argument is no input, and so may be the name of a machine or a failure domain.
+  /// Returns whether an argument is not an input, and so may be the name of a machine or a failure domain.
   private static func mayBeMachine(_ path: String) -> Bool {
     let looksLikeFile =
       path.hasSubstring("/") || [".yaml", ".yml", ".json", ".ini"].contains(where: path.hasSuffix)

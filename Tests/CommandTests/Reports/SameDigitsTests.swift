@@ -37,7 +37,8 @@ import Testing
 
     let expectations = [
       "check new.yaml": "can take \(digits) s", "table new.yaml": "–\(digits) s for the controller",
-      "table -v new.yaml": "up to \(digits) s", "what-if --fail m1 -o markdown new.yaml": "–\(digits) s",
+      "table -v new.yaml": "up to \(digits) s",
+      "what-if --fail m1 -o markdown new.yaml": "–\(digits) s",
       "diff old.yaml new.yaml -o markdown": "| 69 s | \(digits) s |",
     ]
     for (command, text) in expectations {

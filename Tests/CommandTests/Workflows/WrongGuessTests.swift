@@ -75,8 +75,8 @@ import Testing
 
   @Test(arguments: [
     "check", "improve", "diff a b", "table --members 3,5", "report", "what-if --fail m1", "plan",
-    "migrate a b", "status", "can-drain m1", "diagram", "convert", "inputs", "init", "explain quorum",
-    "rules", "schema", "config show",
+    "migrate a b", "status", "can-drain m1", "diagram", "convert", "inputs", "init",
+    "explain quorum", "rules", "schema", "config show",
   ])
   func `an unknown option is reported before its value`(command: String) throws {
     let error = try directory.haplan("\(command) --xyzzy 2").stderr

@@ -151,7 +151,7 @@ struct ClusterSites {
     if !input.documents.isEmpty { return true }
 
     let hasObjectsOrClients = !input.objects.isEmpty || !input.clients.isEmpty
-    // A template that a playbook applies is read through its inventory, and is no input of its own.
+    // A template that a playbook applies is read through its inventory, and is not a separate input.
     return hasObjectsOrClients && disposition?.rule != .ansibleTemplate
   }
 
