@@ -77,8 +77,8 @@ extension Assessment {
       latestSeconds: longestElection.map { $0 + leaseSeconds })
   }
 
-  /// The time until the VIP moves after only its holder's proxy has failed, or its API server if there
-  /// is no proxy.
+  /// The time until the VIP moves after only its holder's proxy has failed. Without a proxy, the same
+  /// applies to the holder's API server.
   var vipFailoverAfterProxy: FailoverTime {
     // Only keepalived has track scripts, which add to the time.
     let instances = vipInstances

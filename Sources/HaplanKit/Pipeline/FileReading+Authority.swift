@@ -98,7 +98,7 @@ extension FileReading {
 
   /// Returns whether a component's command follows a shell prompt, as it does in a transcript.
   private static func followsPrompt(_ part: ClusterFragment, in file: SourceFile) -> Bool {
-    // A live command line comes from a process listing, so nobody typed it.
+    // A live command line comes from a process listing, so it was not typed at a prompt.
     let isWrittenCommand = part.format == .commandLine && !part.isLive
     guard isWrittenCommand, part.anchor.file == file.id else { return false }
 

@@ -21,7 +21,7 @@ extension DesignComparison {
     }
     sentences += requirementVerdict.map { ["\($0)."] } ?? unmetRequirements
 
-    // Of two designs of one size, the weaker is the base, so that the sentence describes a gain.
+    // If the sizes are equal, the weaker design is the base, so that the sentence describes a gain.
     func rank(_ column: Int) -> (size: Int, tolerance: Int) {
       (sizes[column], toleranceRows.compactMap { $0.figures[column]?.count }.reduce(0, +))
     }

@@ -73,7 +73,7 @@ extension FileOutcomes {
   /// recognized as control-plane config.
   func notices(forListed declarations: Declarations) -> [Notice] {
     // A companion is read with another input, as group_vars are with an inventory. It is not
-    // recognized on its own, but is in use, so listing it is no mistake.
+    // recognized on its own, but is in use, so it is correct to list it.
     let companions = Set(inputs.flatMap(\.readWith))
     let unrecognized = inputs.filter { input in
       let isListed = declarations.uses[input.file.id]?.isListed == true

@@ -263,7 +263,7 @@ struct EtcdServersIncomplete: Rule {
     let names = missing.compactMap { view.cluster.statedName(of: members[$0]) }
 
     // An endpoint that matched no member may have been assigned to one by position.
-    // That is a guess, so any member may be the missing one.
+    // The assignment is a guess, so any member may be the missing one.
     let hasGuessedMatch = list.listed.contains { members[$0].hasGuessedURL }
     let areNamesKnown = names.count == missing.count && !hasGuessedMatch
 
