@@ -74,8 +74,10 @@ struct WhatIf: ClusterCommand {
 
   /// Returns whether an argument is not an input, and so may be the name of a machine or a failure domain.
   private static func mayBeMachine(_ path: String) -> Bool {
-    let looksLikeFile =
-      path.hasSubstring("/") || [".yaml", ".yml", ".json", ".ini"].contains(where: path.hasSuffix)
+    let fileSuffixes = [
+      ".yaml", ".yml", ".json", ".ini", ".cfg", ".conf", ".service", ".env", ".tf", ".txt", ".csv",
+    ]
+    let looksLikeFile = path.hasSubstring("/") || fileSuffixes.contains(where: path.hasSuffix)
     return path != "-" && !path.hasPrefix("live:") && !looksLikeFile && System.kind(of: path) == nil
   }
 

@@ -94,7 +94,10 @@ import Testing
     #expect(result.status == 2 && result.stdout.isEmpty, "\(result)")
     #expect(result.stderr.contains("pass --fail m1,m2"), "\(result)")
 
-    #expect(try directory.haplan("what-if c.yaml typo.yaml").stderr.contains("cannot be opened"))
+    for file in ["typo.yaml", "haproxy.cfg", "keepalived.conf", "etcd.service"] {
+      #expect(try directory.haplan("what-if c.yaml \(file)").stderr.contains("cannot be opened"))
+    }
+    #expect(try directory.haplan("what-if c.yaml 10.0.0.1").stderr.contains("--fail 10.0.0.1"))
   }
 
   @Test(arguments: [("--survve 2", true), ("--lease 10s", false)])
