@@ -1,5 +1,5 @@
 internal import HaplanKit
-package import Reporting
+package import Rendering
 internal import Syntax
 
 /// A command line from the help, with its explanation.

@@ -1,6 +1,6 @@
 internal import FormatSupport
 internal import HaplanKit
-package import Reporting
+package import Rendering
 internal import Syntax
 
 /// Renders `--help` from the argument parser's description of a command, within the width of the terminal.

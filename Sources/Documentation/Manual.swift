@@ -1,3 +1,4 @@
+internal import Rendering
 internal import Rules
 
 /// The generated pages of the manual, as Markdown.

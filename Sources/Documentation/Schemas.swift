@@ -2,6 +2,7 @@ internal import HaplanFormats
 internal import HaplanKit
 internal import Migrating
 internal import Planning
+internal import Rendering
 internal import Reporting
 internal import Settings
 internal import Syntax

@@ -2,6 +2,7 @@ internal import ClusterModel
 package import Discovery
 internal import FaultTolerance
 package import HaplanKit
+internal import Rendering
 package import Reporting
 internal import Rules
 internal import Syntax

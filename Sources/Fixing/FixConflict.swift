@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import HaplanKit
+internal import Rendering
 internal import Reporting
 internal import Rules
 internal import Syntax

@@ -1,6 +1,7 @@
 package import ClusterModel
 internal import FaultTolerance
 internal import HaplanKit
+package import Rendering
 package import Reporting
 internal import Rules
 internal import Syntax

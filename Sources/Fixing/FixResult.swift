@@ -1,5 +1,6 @@
 package import ClusterModel
 package import HaplanKit
+internal import Rendering
 package import Reporting
 internal import Rules
 package import Syntax

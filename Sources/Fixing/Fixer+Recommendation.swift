@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Discovery
 package import HaplanKit
+internal import Rendering
 internal import Reporting
 internal import Rules
 internal import Syntax

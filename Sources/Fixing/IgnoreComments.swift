@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FormatSupport
 internal import HaplanKit
+internal import Rendering
 internal import Reporting
 internal import Rules
 internal import Syntax

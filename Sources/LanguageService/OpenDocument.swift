@@ -3,6 +3,7 @@ internal import Discovery
 internal import FaultTolerance
 internal import Fixing
 internal import HaplanKit
+internal import Rendering
 internal import Reporting
 internal import Rules
 internal import Settings

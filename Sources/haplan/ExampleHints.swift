@@ -1,6 +1,6 @@
 import ArgumentParser
 import Documentation
-import Reporting
+import Rendering
 import Syntax
 
 /// Chooses the examples from `--help` that lead from a wrong command line to a right one.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import HaplanKit
+import Rendering
 import Reporting
 import Syntax
 import SystemCalls

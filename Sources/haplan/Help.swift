@@ -1,6 +1,6 @@
 import ArgumentParser
 import Documentation
-import Reporting
+import Rendering
 import Syntax
 
 /// Chooses what each help page shows. Man pages and completions have every command and option.

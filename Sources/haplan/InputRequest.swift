@@ -1,7 +1,7 @@
 internal import ClusterModel
 import Discovery
 import HaplanKit
-import Reporting
+import Rendering
 import SystemCalls
 
 /// The input and output options that most commands share, independent of the argument parser.

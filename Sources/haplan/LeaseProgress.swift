@@ -1,4 +1,4 @@
-import Reporting
+import Rendering
 internal import Syntax
 import SystemCalls
 

@@ -4,6 +4,7 @@ import FaultTolerance
 import HaplanKit
 import Migrating
 import Planning
+import Rendering
 import Reporting
 import Syntax
 

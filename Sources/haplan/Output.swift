@@ -1,5 +1,6 @@
 import Fixing
 import HaplanKit
+import Rendering
 import Reporting
 import Settings
 import Syntax

@@ -1,7 +1,7 @@
 import ArgumentParser
 import HaplanKit
 import Planning
-import Reporting
+import Rendering
 internal import Syntax
 import SystemCalls
 

@@ -2,6 +2,7 @@ import ClusterModel
 import Discovery
 import HaplanKit
 import Planning
+import Rendering
 import Reporting
 import Syntax
 import SystemCalls

@@ -1,4 +1,5 @@
 import HaplanKit
+import Rendering
 import Reporting
 import Syntax
 import SystemCalls

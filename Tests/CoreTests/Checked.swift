@@ -3,6 +3,7 @@ import CommandTestSupport
 import FaultTolerance
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import Syntax

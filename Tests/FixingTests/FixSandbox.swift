@@ -3,6 +3,7 @@ import Discovery
 import Fixing
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import Syntax

@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import FaultTolerance
 internal import FormatSupport
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// The component flags for a spec, split into those that all machines share and per-machine

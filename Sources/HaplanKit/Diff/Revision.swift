@@ -1,5 +1,5 @@
 package import Discovery
-package import Reporting
+package import Rendering
 package import Settings
 internal import Syntax
 internal import SystemCalls

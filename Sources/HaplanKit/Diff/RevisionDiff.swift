@@ -2,6 +2,7 @@ internal import ClusterAssembly
 internal import ClusterModel
 internal import Discovery
 internal import FaultTolerance
+internal import Rendering
 package import Reporting
 internal import Rules
 internal import Syntax

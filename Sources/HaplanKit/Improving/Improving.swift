@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+package import Rendering
 package import Reporting
 package import Rules
 internal import Syntax

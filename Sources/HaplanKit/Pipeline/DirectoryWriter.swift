@@ -1,4 +1,4 @@
-package import Reporting
+package import Rendering
 internal import Syntax
 internal import SystemCalls
 

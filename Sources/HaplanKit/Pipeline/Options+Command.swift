@@ -1,6 +1,6 @@
 package import ClusterModel
 internal import Discovery
-package import Reporting
+package import Rendering
 internal import Rules
 internal import Settings
 internal import Syntax

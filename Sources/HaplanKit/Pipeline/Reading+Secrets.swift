@@ -1,5 +1,5 @@
 internal import ClusterModel
-package import Reporting
+internal import Rendering
 internal import Syntax
 
 extension Redactor {

@@ -1,4 +1,5 @@
-package import Syntax
+package import Rendering
+internal import Syntax
 internal import SystemCalls
 
 /// Locates the git repository that contains the current directory.

@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import FaultTolerance
 internal import FormatSupport
-internal import Reporting
+internal import Rendering
 internal import Rules
 package import Syntax
 internal import SystemCalls

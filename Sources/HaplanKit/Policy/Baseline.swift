@@ -1,4 +1,5 @@
 internal import HaplanFormats
+internal import Rendering
 internal import Reporting
 internal import Rules
 package import Settings

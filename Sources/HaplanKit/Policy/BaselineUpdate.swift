@@ -1,4 +1,5 @@
 internal import Discovery
+internal import Rendering
 package import Reporting
 internal import Rules
 internal import Syntax

@@ -1,6 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// Resolves the names on the command line to the elements that can fail in the clusters of a run.

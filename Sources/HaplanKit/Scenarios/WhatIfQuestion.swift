@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+package import Rendering
 package import Reporting
 internal import Syntax
 internal import SystemCalls

@@ -1,6 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
-package import Reporting
+package import Rendering
 internal import Syntax
 
 /// Plans the repair of a cluster that keeps its topology.
@@ -196,7 +196,7 @@ private struct Repair {
     if let found { return found }
     throw Refusal(
       "pass a target cluster, --survive or --dead"
-        + (assessment.repairStep.map { ". To repair this cluster, \($0.text)" } ?? ""))
+        + (assessment.repairAdvice.map { ". To repair this cluster, \($0)" } ?? ""))
   }
 
   // MARK: With quorum

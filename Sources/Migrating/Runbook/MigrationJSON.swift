@@ -1,4 +1,4 @@
-package import Reporting
+package import Rendering
 
 /// Renders a migration runbook as JSON.
 package enum MigrationJSON {

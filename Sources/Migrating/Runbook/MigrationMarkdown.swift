@@ -1,4 +1,4 @@
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// Renders a migration runbook as a Markdown checklist.

@@ -1,4 +1,4 @@
-package import Reporting
+package import Rendering
 internal import Syntax
 
 /// Renders a migration runbook to fit the terminal width, keeping commands safe to paste.

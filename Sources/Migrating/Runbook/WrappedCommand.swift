@@ -1,4 +1,4 @@
-internal import Reporting
+internal import Rendering
 
 /// Wraps a shell command across lines with trailing backslashes. It breaks only at unquoted spaces,
 /// and prefers the boundaries between commands.

@@ -1,5 +1,5 @@
 internal import ClusterModel
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// The steps before etcd changes: new machines and settings.

@@ -1,5 +1,5 @@
 internal import ClusterModel
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// Combines FROM and TO into one `MigrationProblem`, with the names and addresses that commands

@@ -1,6 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
-package import Reporting
+package import Rendering
 internal import Syntax
 
 /// The clusters and per-file fragments read from FROM, TO or the live etcd output.

@@ -1,6 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// The differences between FROM and TO in anything but their machines.

@@ -1,5 +1,5 @@
 internal import ClusterModel
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// A plan with the details that generated files need: each machine's address, the control-plane

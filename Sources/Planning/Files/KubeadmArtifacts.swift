@@ -1,6 +1,6 @@
 internal import ClusterModel
 internal import Migrating
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// Generates a kubeadm config for each control-plane node; the first one initializes the cluster.

@@ -1,6 +1,6 @@
 internal import ClusterModel
 internal import HaplanKit
-package import Reporting
+package import Rendering
 internal import Rules
 internal import Syntax
 

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Reporting
 internal import Syntax
 
@@ -27,8 +28,8 @@ struct PlanDetails {
     quickerDesign = plan.planWithLocalEtcdMembers(for: plan.request, progress: progress)?.best
   }
 
-  var lines: [Summary.Line] {
-    var lines = [Summary.Line]("Downtime", [downtime]) + .init("Alternative", alternatives)
+  var lines: [LabeledLine] {
+    var lines = [LabeledLine]("Downtime", [downtime]) + .init("Alternative", alternatives)
     if isVerbose || hasOwnCosts {
       lines += .init(
         "Cost",

@@ -1,5 +1,5 @@
 internal import ClusterModel
-package import Reporting
+package import Rendering
 internal import Syntax
 
 /// Renders a plan as JSON.

@@ -2,6 +2,7 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import FormatSupport
 internal import HaplanFormats
+internal import Rendering
 internal import Reporting
 internal import Syntax
 

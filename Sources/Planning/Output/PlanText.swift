@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
-package import Reporting
+package import Rendering
+internal import Reporting
 internal import Syntax
 
 /// Renders a plan for the terminal: the verdict, the machines, the alternative and the next command.
@@ -83,8 +84,8 @@ package struct PlanText {
     }
   }
 
-  private func facts(about planned: PlannedCluster) -> [Summary.Line] {
-    var lines = [Summary.Line]("Required", statedRequirements)
+  private func facts(about planned: PlannedCluster) -> [LabeledLine] {
+    var lines = [LabeledLine]("Required", statedRequirements)
     if plan.isFeasible {
       lines += .init(PlanNote.Kind.tradeOff.rawValue, request.retiming.tradeOffs)
     }
@@ -115,11 +116,11 @@ package struct PlanText {
     return lines + .init("Not fixed", plan.remainingFindings)
   }
 
-  private var caveats: [Summary.Line] {
+  private var caveats: [LabeledLine] {
     let notes = plan.requestNotes + [plan.clientAccessNote].compactMap(\.self) + plan.limits
     let kinds = PlanNote.Kind.allCases.filter { $0 != .change || request.changedCluster == nil }
     return kinds.flatMap { kind in
-      [Summary.Line](kind.rawValue, notes.filter { $0.kind == kind }.map(\.text))
+      [LabeledLine](kind.rawValue, notes.filter { $0.kind == kind }.map(\.text))
     }
   }
 }

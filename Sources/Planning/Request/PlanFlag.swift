@@ -1,6 +1,6 @@
 package import ClusterModel
 internal import HaplanFormats
-internal import Reporting
+internal import Rendering
 internal import Syntax
 
 /// Parses the option values of `plan`.

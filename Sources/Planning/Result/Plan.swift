@@ -1,6 +1,6 @@
 package import ClusterModel
 internal import FaultTolerance
-package import Reporting
+package import Rendering
 internal import Rules
 internal import Syntax
 

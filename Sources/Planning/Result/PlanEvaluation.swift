@@ -3,7 +3,7 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import FormatRegistry
 internal import FormatSupport
-internal import Reporting
+internal import Rendering
 internal import Rules
 internal import Syntax
 

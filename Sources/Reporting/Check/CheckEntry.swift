@@ -1,3 +1,4 @@
+internal import Rendering
 internal import Rules
 internal import Syntax
 
@@ -81,9 +82,4 @@ extension Finding {
   /// The imperatives of the verified remedy of a finding `withOneRemedy`.
   var remedySteps: [String] { fixes.first?.steps ?? helpSteps }
 
-  /// The primary range, followed by the related ones.
-  var marks: [Snippet.Mark] {
-    [Snippet.Mark(span: span, label: label ?? "", isPrimary: true)]
-      + related.map { Snippet.Mark(span: $0.span, label: $0.message, isPrimary: false) }
-  }
 }

@@ -1,3 +1,4 @@
+package import Rendering
 internal import Rules
 internal import Syntax
 

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+package import Rendering
 package import Rules
 package import Syntax
 
@@ -235,7 +236,7 @@ package struct ClusterReport: Sendable {
   /// The cluster once the advice is followed, unless the recommended command does all of that.
   package fileprivate(set) var advisedCluster: Cluster?
   /// The results of the fix.
-  var outlooks: [Summary.Line] {
+  var outlooks: [LabeledLine] {
     .outlooks(ofCommand: fixedCluster.map { Assessment($0) }, ofAdvice: advisedCluster)
   }
   /// Whether the verdict calls for a fix.

@@ -1,4 +1,5 @@
 internal import FaultTolerance
+internal import Rendering
 internal import Rules
 internal import Syntax
 

@@ -1,3 +1,4 @@
+package import Rendering
 internal import Syntax
 
 /// Renders a comparison in each output format.

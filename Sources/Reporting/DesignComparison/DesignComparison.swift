@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// A table with one column for each design, independent of the output format.
@@ -133,7 +134,7 @@ package struct DesignComparison {
     }
   }
 
-  private typealias Caveat = (line: Summary.Line, design: String)
+  private typealias Caveat = (line: LabeledLine, design: String)
 
   /// Returns the notes for the caveats with one label: one for each set of designs that they apply to,
   /// starting with the largest.

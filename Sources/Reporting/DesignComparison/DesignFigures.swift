@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Rules
 internal import Syntax
 
@@ -11,7 +12,7 @@ struct DesignFigures {
   /// The design's rows, each with one figure.
   private(set) var rows: [DesignComparison.Row] = []
   /// The limits of the figures, with one clause each.
-  private(set) var caveats: [Summary.Line] = []
+  private(set) var caveats: [LabeledLine] = []
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
   let isIncomplete: Bool
   /// Whether the design comes from options. It then has no load balancer on purpose, so that is not
@@ -31,7 +32,7 @@ struct DesignFigures {
     var summary = described.summaryWithoutFix
     lacksLoadBalancer = isGenerated || summary.unknown.contains(.clientAccess(balancersFound: 0))
     if lacksLoadBalancer { summary.unknown.removeAll(where: \.isAboutClientAccess) }
-    caveats = [Summary.Line]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
+    caveats = [LabeledLine]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
     if lacksLoadBalancer { addCaveat(Self.notCovered, "the load balancer (LB)") }
     if assessment.cluster.spansSites { addCaveat(Self.notCovered, "latency between sites") }
 
@@ -77,7 +78,7 @@ struct DesignFigures {
   }
 
   private mutating func addCaveat(_ label: String, _ text: String) {
-    caveats.append(Summary.Line(label: label, text: text))
+    caveats.append(LabeledLine(label: label, text: text))
   }
 
   private mutating func addSmallestOutage(_ assessment: Assessment) {

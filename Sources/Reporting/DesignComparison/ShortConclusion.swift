@@ -1,3 +1,4 @@
+internal import Rendering
 internal import Syntax
 
 /// Opens a comparison of more than two designs, in at most two sentences that repeat nothing.

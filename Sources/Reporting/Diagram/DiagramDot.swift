@@ -1,3 +1,4 @@
+internal import Rendering
 internal import Syntax
 
 /// Renders the diagram for Graphviz. Each failure domain is one table node, not a cluster subgraph,

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 
 /// Renders the diagram as self-contained SVG that follows the viewer's light or dark mode.
 package enum DiagramSVG {

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// The figures of one cluster that `diff` compares, in report order.

@@ -1,4 +1,5 @@
 internal import ClusterModel
+package import Rendering
 
 /// The JSON report of `diff`.
 package enum DiffJSON {

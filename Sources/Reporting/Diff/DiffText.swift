@@ -1,3 +1,4 @@
+package import Rendering
 internal import Rules
 
 /// Renders a diff report for a terminal.

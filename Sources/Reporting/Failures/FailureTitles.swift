@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// Names the losses in a `FailureList`. Machines that the input only counts are named by their role.

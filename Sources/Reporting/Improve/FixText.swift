@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// Renders the outcome of `improve --write` and `check --fix`: the changes, the new verdict, and what is left.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Rules
 internal import Syntax
 
@@ -43,7 +44,7 @@ struct ImproveOutlook {
   }
 
   /// The results of the edits and of the manual changes.
-  var outlooks: [Summary.Line] {
+  var outlooks: [LabeledLine] {
     .outlooks(
       ofCommand: edits.isEmpty ? nil : after.assessment, ofAdvice: after.change?.option.cluster)
   }
@@ -68,7 +69,7 @@ struct ImproveOutlook {
   }
 
   /// The result, its price and the alternative, followed by the limits of the evidence.
-  var lines: [Summary.Line] {
+  var lines: [LabeledLine] {
     var lines = outlooks
     if let label = lines.last?.label {
       lines += .init(label, [unshownRequirements, newTakeoverTime])

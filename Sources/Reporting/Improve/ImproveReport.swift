@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+package import Rendering
 package import Rules
 package import Syntax
 

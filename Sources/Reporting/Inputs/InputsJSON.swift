@@ -1,4 +1,5 @@
 internal import ClusterModel
+package import Rendering
 internal import Syntax
 
 /// The JSON report of `inputs`.

@@ -1,3 +1,4 @@
+internal import Rendering
 package import Syntax
 
 /// The result of `haplan inputs`: each file's detected format, its facts, and the missing facts.

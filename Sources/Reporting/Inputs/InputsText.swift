@@ -1,3 +1,4 @@
+package import Rendering
 internal import Syntax
 
 /// The report of `inputs` for people: a block for each file, then one for each cluster.

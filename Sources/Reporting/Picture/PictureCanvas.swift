@@ -1,4 +1,5 @@
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// Collects SVG elements. Lengths are in pixels, and all text is escaped.

@@ -1,3 +1,5 @@
+internal import Rendering
+
 /// The CSS for diagrams. It uses only classes and literal values, so that it works in other SVG
 /// viewers and with several diagrams on one page. Printing uses the light palette.
 enum PictureStyle {

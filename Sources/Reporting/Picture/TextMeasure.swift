@@ -1,3 +1,4 @@
+internal import Rendering
 internal import Syntax
 
 /// Measures text in the metric-compatible fonts Helvetica, Arial and Liberation Sans, so that a

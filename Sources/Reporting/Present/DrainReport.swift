@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// The answer of `can-drain`, with the evidence behind it.
@@ -107,7 +108,7 @@ package struct DrainReport {
       screen.add(MachineHealthTable(of: cluster).lines(on: terminal))
     }
 
-    var lines = [Summary.Line]("Now", words.otherFaults)
+    var lines = [LabeledLine]("Now", words.otherFaults)
     lines += .init("Evidence", evidence)
     lines += .init("Skipped", skipped.map { "\($0.rawValue) (--skip)" })
     lines += .init("Assumed", assumed + [dumpAssumption])

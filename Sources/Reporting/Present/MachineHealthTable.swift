@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 
 /// The present state of each machine, as `status` and `can-drain` show it.
 struct MachineHealthTable {

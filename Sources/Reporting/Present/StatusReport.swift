@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// The result of `haplan status`: each cluster's designed and current fault tolerance.

@@ -1,11 +1,16 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Rules
 internal import Syntax
 
 /// Renders `haplan report`: a self-contained page with the summary, diagram, tables, caveats and
 /// findings.
 package enum ReportHTML {
+  /// The script that lets a reader fail machines on the page.
+  private static let explorer = HTMLPage.Script(
+    code: PackageResources.explorer_js, style: PackageResources.explorer_css)
+
   /// Returns the page as UTF-8. `arguments` are the inputs as `what-if` takes them; without them, the
   /// page has no script.
   package static func render(
@@ -28,7 +33,7 @@ package enum ReportHTML {
     }
     let page = TableHTML.page(
       tables, title: "control plane report", comparison: comparison,
-      isInteractive: inputs.contains { $0.arguments != nil },
+      script: inputs.contains { $0.arguments != nil } ? explorer : nil,
       end: {
         // The remaining findings belong to files rather than clusters.
         zip(inputs.map(\.check), findings).map {

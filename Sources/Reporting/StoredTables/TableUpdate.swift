@@ -1,4 +1,5 @@
 internal import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// A user's document with a current table for each cluster of a run. Everything else stays as it is,

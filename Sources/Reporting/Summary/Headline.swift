@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Rules
 internal import Syntax
 
@@ -180,7 +181,7 @@ struct Headline {
   }
 
   /// The outcome for a typical topology, when the input leaves the real one unknown.
-  var hypothetical: Summary.Line? {
+  var hypothetical: LabeledLine? {
     // An unevaluated Kustomize overlay may change anything, so no topology is supposed.
     if cluster.hasMissingFact(on: .overlay) { return nil }
     let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
@@ -189,19 +190,19 @@ struct Headline {
       let text = survives(
         machines: typical.machines, coversClientAccess: typical.coversClientAccess,
         isConditional: true)
-      return Summary.Line(label: label, text: text)
+      return LabeledLine(label: label, text: text)
     }
 
     guard let supposed = assessment.typicalTopology?.assessment else { return nil }
     let supposedHeadline = Headline(supposed)
     if supposedHeadline.componentsFailingToStart == nil {
-      return Summary.Line(label: label, text: supposedHeadline.outcome(isConditional: true))
+      return LabeledLine(label: label, text: supposedHeadline.outcome(isConditional: true))
     }
 
     // A component will not start, so give the outcome after its config is fixed.
     guard let fixed = supposed.onceStarted, fixed.machineTolerance != nil else { return nil }
     let fixedOutcome = Headline(fixed).outcome(isConditional: true)
-    return Summary.Line(label: label, text: "\(fixedOutcome), once the errors are fixed")
+    return LabeledLine(label: label, text: "\(fixedOutcome), once the errors are fixed")
   }
 
   /// The input that may give the number of nodes, if there is one that haplan does not evaluate.

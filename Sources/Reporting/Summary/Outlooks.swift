@@ -1,14 +1,15 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
-extension Summary.Line {
+extension LabeledLine {
   static let afterFix = "After the fix"
   /// The label of a result that also needs changes by hand, besides those of a command.
   static let afterAllChanges = "After all changes"
 }
 
-extension [Summary.Line] {
+extension [LabeledLine] {
   /// Returns the lines with the headline that the cluster would have after a fix.
   ///
   /// `fixed` is the cluster after the automatic edits, and `advised` has the manual changes too.
@@ -26,10 +27,10 @@ extension [Summary.Line] {
       let assessment = Assessment(cluster)
       return assessment.onceStarted ?? assessment
     }
-    guard let fixed else { return Self(Summary.Line.afterFix, [title(afterAllChanges)]) }
+    guard let fixed else { return Self(LabeledLine.afterFix, [title(afterAllChanges)]) }
 
-    var lines = Self(Summary.Line.afterFix, [title(fixed)])
-    lines += Self(Summary.Line.afterAllChanges, [title(afterAllChanges)])
+    var lines = Self(LabeledLine.afterFix, [title(fixed)])
+    lines += Self(LabeledLine.afterAllChanges, [title(afterAllChanges)])
     return lines.uniqued(by: \.text)
   }
 

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Rendering
 internal import Syntax
 
 /// A step that serves several clusters, which text output prints once.

@@ -1,17 +1,12 @@
 package import ClusterModel
 package import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// The answer for one cluster: a headline with one claim, and the labelled lines that qualify it.
 ///
 /// Every command renders this value, so that they all make the same claim on the same evidence.
 package struct Summary: Hashable, Sendable {
-  /// One labelled line below the headline.
-  package struct Line: Hashable, Sendable {
-    package let label: String
-    package let text: String
-  }
-
   package var standing: VerdictLevel
   package var headline: String
   /// The requirements that are not met.
@@ -31,7 +26,7 @@ package struct Summary: Hashable, Sendable {
   /// The fault tolerance once every component starts.
   package var onceFixed: String?
   /// The fault tolerance of a typical topology, when the input leaves the real one unknown.
-  package var hypothetical: Line?
+  package var hypothetical: LabeledLine?
   /// The assumptions that the headline depends on.
   package var assumed: [Assumption] = []
   /// The missing facts that limit the headline.
@@ -61,7 +56,7 @@ package struct Summary: Hashable, Sendable {
   /// Whether the lines omit the steps for the author of the config.
   var isForReviewer = false
   /// The headlines once the findings are fixed. Only `check` has them.
-  var outlooks: [Line] = []
+  var outlooks: [LabeledLine] = []
   /// The suppressed findings, with their terms. Only `check` has them.
   var accepted: [String] = []
   /// The command that applies `fixSteps`.
@@ -109,39 +104,39 @@ package struct Summary: Hashable, Sendable {
   }
 
   /// The outlook for a cluster that is down or has findings.
-  private var outlook: [Line] {
+  private var outlook: [LabeledLine] {
     guard outlooks.isEmpty else { return outlooks }
-    return [Line](awaitsRepair ? "Once repaired" : "Once it starts", [onceFixed])
+    return [LabeledLine](awaitsRepair ? "Once repaired" : "Once it starts", [onceFixed])
   }
 
   /// The grade for an icon, which is never healthy for a cluster that fails `check`.
   var overallStanding: VerdictLevel { unmet.isEmpty && errors.isEmpty ? standing : .fatal }
 
-  /// The lines below the headline, in reading order. `[Line](label, texts)` creates a line for each
+  /// The lines below the headline, in reading order. `[LabeledLine](label, texts)` creates a line for each
   /// text that is not `nil`.
-  package var lines: [Line] {
+  package var lines: [LabeledLine] {
     let reported = "`haplan check` reports \(Words.few(errors.uniqued))"
     // An unmet requirement is an error too, but the title already reports it.
     let hasOtherErrors = errors.count > unmet.count
-    var lines = [Line]("Errors", hasOtherErrors ? [reported] : [])
-    lines += [Line]("Source", [source]) + [Line]("Read as", [readAs ?? found])
-    lines += [Line]("Not read", [unreadLine])
-    lines += [Line]("Now", [now == headline ? nil : now])
+    var lines = [LabeledLine]("Errors", hasOtherErrors ? [reported] : [])
+    lines += [LabeledLine]("Source", [source]) + [LabeledLine]("Read as", [readAs ?? found])
+    lines += [LabeledLine]("Not read", [unreadLine])
+    lines += [LabeledLine]("Now", [now == headline ? nil : now])
     lines += outlook
     if let hypothetical { lines.append(hypothetical) }
-    lines += [Line]("Accepted", accepted)
-    lines += [Line]("Assumed", assumed.map { isForReviewer ? $0.reviewText : $0.text })
-    lines += [Line]("Unknown", unknown.map(\.text))
-    lines += [Line]("Not checked", notChecked.map(\.text))
+    lines += [LabeledLine]("Accepted", accepted)
+    lines += [LabeledLine]("Assumed", assumed.map { isForReviewer ? $0.reviewText : $0.text })
+    lines += [LabeledLine]("Unknown", unknown.map(\.text))
+    lines += [LabeledLine]("Not checked", notChecked.map(\.text))
 
     let numberedSteps = fixSteps.enumerated().map { index, step in "\(index + 1). \(step)" }
-    lines += [Line]("Fix", fixSteps.count > 1 ? numberedSteps : fixSteps)
-    if !isForReviewer { lines += [Line]("Next", next.map(\.text)) }
+    lines += [LabeledLine]("Fix", fixSteps.count > 1 ? numberedSteps : fixSteps)
+    if !isForReviewer { lines += [LabeledLine]("Next", next.map(\.text)) }
     return lines
   }
 
   /// The lines that limit what the figures prove.
-  var caveatLines: [Line] {
+  var caveatLines: [LabeledLine] {
     Summary(
       standing: standing, headline: "", source: source, notRead: notRead, now: now,
       assumed: assumed, unknown: unknown,
@@ -256,5 +251,12 @@ extension Assessment {
     // A change to the design may be the very thing that has just failed.
     if case .reported = damage { return [] }
     return cluster.nodes.count <= Self.maxMachinesForFix ? ChangeSentence.fix(self) : []
+  }
+}
+
+extension Assessment {
+  /// The step that repairs the cluster; `nil` if the input shows no damage.
+  fileprivate var repairStep: NextStep? {
+    damage.map { .repair($0, by: cluster.managingTool, input: repairInput($0)) }
   }
 }

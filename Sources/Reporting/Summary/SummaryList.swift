@@ -1,4 +1,5 @@
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// The summaries of several clusters, worst first.

@@ -28,8 +28,3 @@ enum ChangeSentence {
     return recovery + advice.steps
   }
 }
-
-extension String {
-  /// The text with a capital first letter.
-  package var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
-}

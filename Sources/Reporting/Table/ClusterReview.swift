@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Rendering
 package import Rules
 internal import Syntax
 
@@ -14,7 +15,7 @@ package struct ClusterReview {
   /// The cluster after the fix; `nil` if there is none.
   package private(set) var fixed: Assessment?
   /// The label that `check` has for this result.
-  private(set) var fixedLabel = Summary.Line.afterFix
+  private(set) var fixedLabel = LabeledLine.afterFix
 
   /// Whether the fix adds nodes to a single one, in front of which there is no load balancer.
   private var needsSharedEndpoint = false
@@ -32,7 +33,7 @@ package struct ClusterReview {
   package mutating func addResult(of report: ClusterReport) {
     fixed = (report.advisedCluster ?? report.fixedCluster).map { Assessment($0) }
     if report.advisedCluster != nil, report.fixedCluster != nil {
-      fixedLabel = Summary.Line.afterAllChanges
+      fixedLabel = LabeledLine.afterAllChanges
     }
     if let grown = fixed?.cluster, report.cluster.apiServers.count == 1 {
       needsSharedEndpoint = grown.apiServers.count > 1 && grown.balancers.isEmpty

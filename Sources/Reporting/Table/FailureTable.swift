@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// The short table of failures, with one result for each: now, and after the fix if there is one.

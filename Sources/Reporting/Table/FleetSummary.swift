@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// The output of `table --summary`: one row per cluster, worst first.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 extension RequirementOutcome.Status {

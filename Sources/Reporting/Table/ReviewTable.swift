@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Rules
 
 /// The content of a design review page, independent of the output format. It answers a reviewer's

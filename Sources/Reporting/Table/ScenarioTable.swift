@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// The matrix of the detailed table: the status of each service after each failure.

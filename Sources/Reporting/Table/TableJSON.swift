@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// The JSON report of `table`. Figures are exact, and `null` if unknown.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// The table as Markdown that GitHub and GitLab render.
@@ -91,19 +92,6 @@ package enum TableMarkdown {
 }
 
 extension String {
-  /// Renders the text between pairs of backticks with `code`, and the rest with `plain`.
-  func withCodeSpans(plain: (String) -> String, code: (String) -> String) -> String {
-    let parts = unicodeScalars.split(separator: "`", omittingEmptySubsequences: false)
-      .map { String($0) }
-    let areBackticksPaired = !parts.count.isMultiple(of: 2)
-    guard areBackticksPaired, !hasSubstring("``") else { return plain(self) }
-
-    // The parts alternate between plain text and code.
-    return parts.enumerated().map { index, part in
-      index.isMultiple(of: 2) ? plain(part) : code(part)
-    }.joined()
-  }
-
   /// The text with a period, and a capital first letter unless it starts with a component's name.
   var sentence: String { sentenceCased + (isEmpty || hasSuffix(".") ? "" : ".") }
 

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+internal import Rendering
 
 /// Renders a service's fault tree in the Open-PSA Model Exchange Format 2.0d, for tools such as
 /// SCRAM and XFTA. There is one root gate, because these tools analyze every unreferenced gate as a

@@ -1,4 +1,5 @@
 internal import FaultTolerance
+package import Rendering
 
 /// Renders the table to fit a terminal without breaking words. `grep ^x` finds the single points of
 /// failure.
@@ -36,7 +37,7 @@ package enum TableText {
     case .list(let items, let title):
       return heading(title) + items.flatMap { terminal.paragraph($0, first: "  - ", rest: "    ") }
     case .facts(let facts, let title):
-      let lines = facts.map { Summary.Line(label: $0.label, text: $0.text) }
+      let lines = facts.map { LabeledLine(label: $0.label, text: $0.text) }
       return heading(title) + lines.text(indent: 4, on: terminal)
     }
   }

@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Rendering
 internal import Syntax
 
 /// The text of a `what-if` that tries every failure: the headline of `check`, then the list of failures.
@@ -98,7 +99,7 @@ package struct FailureSweep {
   }
 
   /// The lines on unmet requirements that no single failure shows, and on keys that the rows ignore.
-  var labeledLines: [Summary.Line] {
+  var labeledLines: [LabeledLine] {
     let unmet = requirements.filter { $0.status == .notMet && $0.witness.count != 1 }.map {
       result in
       result.text + (result.reason(in: list).map { ": \($0)" } ?? "")
@@ -106,7 +107,7 @@ package struct FailureSweep {
     let unread = Summary(
       standing: summary.standing, headline: "", notRead: summary.notRead,
       incidentalKeys: summary.incidentalKeys)
-    return [Summary.Line]("Not met", summary.demands.isEmpty ? [] : unmet) + unread.lines
+    return [LabeledLine]("Not met", summary.demands.isEmpty ? [] : unmet) + unread.lines
   }
 
   /// The sentences below the table.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+package import Rendering
 
 /// The JSON report of `what-if`.
 package enum WhatIfJSON {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+package import Rendering
 internal import Syntax
 
 /// Renders the result of `what-if` for a terminal, where `grep ^x` finds the outages, or as Markdown.
@@ -22,7 +23,7 @@ package enum WhatIfText {
   /// The answer for one cluster, and everything that follows it.
   private struct Page {
     let blocks: [Block]
-    let labeled: [Summary.Line]
+    let labeled: [LabeledLine]
     let notes: [String]
     /// Markdown omits the command, because the reader of a document does not have the author's files.
     let next: (invitation: String, command: SuggestedCommand)?
@@ -140,14 +141,14 @@ package enum WhatIfText {
 
   private static func page(of entry: WhatIfReport.Entry) -> Page {
     let assumed = [entry.ground.map { "a typical topology: \($0)" }] + entry.assumed.map(\.text)
-    let unknown = [Summary.Line]("Unknown", entry.unknown.map(\.text))
+    let unknown = [LabeledLine]("Unknown", entry.unknown.map(\.text))
     guard case .failures(let sweep) = entry.answer else {
       return Page(
-        blocks: blocks(of: entry), labeled: [Summary.Line]("Assumed", assumed) + unknown, notes: [],
+        blocks: blocks(of: entry), labeled: [LabeledLine]("Assumed", assumed) + unknown, notes: [],
         next: nil)
     }
 
-    let assumptions = [Summary.Line]("Assumed", assumed + sweep.assumptions)
+    let assumptions = [LabeledLine]("Assumed", assumed + sweep.assumptions)
     return Page(
       blocks: blocks(of: entry), labeled: sweep.labeledLines + assumptions + unknown,
       notes: [ClientWords.sentence(cutOff: entry.cutOff)].compactMap(\.self) + sweep.notes,

@@ -2,6 +2,7 @@ import ArgumentParser
 import Discovery
 import FaultTolerance
 import HaplanKit
+import Rendering
 import Reporting
 import Syntax
 import SystemCalls

@@ -1,5 +1,6 @@
 import ArgumentParser
 import HaplanKit
+import Rendering
 import Reporting
 
 /// The formats of `diagram`.

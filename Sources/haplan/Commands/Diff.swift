@@ -2,6 +2,7 @@ import ArgumentParser
 internal import ClusterModel
 import Discovery
 import HaplanKit
+import Rendering
 import Reporting
 import Settings
 import Syntax

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Documentation
-import Reporting
+import Rendering
 import Syntax
 
 struct Explain: ParsableCommand {

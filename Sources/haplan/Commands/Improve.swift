@@ -4,6 +4,7 @@ import Discovery
 import Fixing
 import HaplanKit
 import Planning
+import Rendering
 import Reporting
 import Rules
 import Syntax

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Documentation
-import Reporting
+import Rendering
 
 struct Man: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -3,7 +3,7 @@ public import ClusterModel
 import Discovery
 import Migrating
 import Planning
-import Reporting
+import Rendering
 
 extension ManagingTool: ExpressibleByArgument {
   public init?(argument: String) { self.init(option: argument) }

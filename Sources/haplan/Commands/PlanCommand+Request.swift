@@ -1,7 +1,7 @@
 import ClusterModel
 import HaplanKit
 import Planning
-import Reporting
+import Rendering
 import Syntax
 
 /// Builds the request of `plan` from its input file and its flags.

@@ -3,7 +3,7 @@ public import ClusterModel
 import HaplanKit
 import Migrating
 import Planning
-import Reporting
+import Rendering
 import Syntax
 import SystemCalls
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Documentation
-import Reporting
+import Rendering
 
 struct SchemaCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -3,6 +3,7 @@ import ClusterModel
 import Discovery
 import FaultTolerance
 import HaplanKit
+import Rendering
 import Reporting
 import Syntax
 import SystemCalls

@@ -4,6 +4,7 @@ import Discovery
 import FaultTolerance
 import Fixing
 import HaplanKit
+import Rendering
 import Reporting
 import Syntax
 import SystemCalls

@@ -4,6 +4,7 @@ import FaultTolerance
 import Fixing
 import HaplanKit
 import Migrating
+import Rendering
 import Reporting
 import Rules
 import Syntax

@@ -1,6 +1,7 @@
 import Discovery
 import Fixing
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import Syntax

@@ -1,3 +1,4 @@
+import Rendering
 import Reporting
 import TestSupport
 import Testing

@@ -2,6 +2,7 @@ import ClusterModel
 import FaultTolerance
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import Syntax

@@ -3,6 +3,7 @@ import Discovery
 import FaultTolerance
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import Settings
 import TestSupport

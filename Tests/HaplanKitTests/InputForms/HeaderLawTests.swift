@@ -1,6 +1,7 @@
 import ClusterModel
 import FaultTolerance
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import TestSupport

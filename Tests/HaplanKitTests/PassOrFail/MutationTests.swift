@@ -2,6 +2,7 @@ import Discovery
 import Fixing
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import TestSupport

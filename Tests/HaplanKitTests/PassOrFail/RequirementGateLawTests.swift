@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import HaplanKit
+@testable import Rendering
 @testable import Reporting
 
 /// A stated requirement holds, or the run fails or says that it could not be verified.

@@ -4,6 +4,7 @@ import FaultTolerance
 import Fixing
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import TestSupport

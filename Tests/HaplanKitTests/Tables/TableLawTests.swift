@@ -1,5 +1,6 @@
 import Foundation
 import HaplanKit
+import Rendering
 import Reporting
 import TestSupport
 import Testing

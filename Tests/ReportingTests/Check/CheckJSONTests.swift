@@ -1,5 +1,7 @@
 import ClusterModel
 import Foundation
+import Rendering
+import RenderingTestSupport
 import Rules
 import Syntax
 import Testing

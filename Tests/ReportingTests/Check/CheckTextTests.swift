@@ -1,4 +1,6 @@
 import ClusterModel
+import Rendering
+import RenderingTestSupport
 import Rules
 import Syntax
 import Testing

@@ -3,6 +3,7 @@ import FaultTolerance
 import Rules
 import Syntax
 
+@testable import Rendering
 @testable import Reporting
 
 /// Returns a finding with placeholder defaults.

@@ -3,6 +3,7 @@ import FaultTolerance
 import Syntax
 import Testing
 
+@testable import Rendering
 @testable import Reporting
 
 /// Tests that sentences and rows claim no more than is known.

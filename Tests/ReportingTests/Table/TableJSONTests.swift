@@ -1,6 +1,8 @@
 import ClusterModel
 import FaultTolerance
 import Foundation
+import Rendering
+import RenderingTestSupport
 import Syntax
 import Testing
 

@@ -3,6 +3,7 @@ import FaultTolerance
 import Syntax
 import Testing
 
+@testable import Rendering
 @testable import Reporting
 
 @Suite struct TableTextTests {

@@ -1,5 +1,6 @@
+package import Rendering
 internal import Rules
-package import Syntax
+internal import Syntax
 
 /// Renders a check report as GitHub Actions annotations.
 package enum CheckGitHub {

@@ -1,5 +1,6 @@
+package import Rendering
 internal import Rules
-package import Syntax
+internal import Syntax
 
 /// GitLab's Code Quality report: a JSON array.
 package enum CheckGitLab {

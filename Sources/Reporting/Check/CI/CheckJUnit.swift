@@ -1,3 +1,4 @@
+internal import Rendering
 internal import Rules
 internal import Syntax
 

@@ -1,5 +1,6 @@
+package import Rendering
 internal import Rules
-package import Syntax
+internal import Syntax
 
 /// SARIF 2.1.0 (OASIS), for code scanning and editors.
 package struct CheckSARIF {

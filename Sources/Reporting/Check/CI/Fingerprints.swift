@@ -1,5 +1,6 @@
+package import Rendering
 package import Rules
-package import Syntax
+internal import Syntax
 
 /// Identifies findings across runs. A fingerprint is unique within a report, and does not change
 /// when lines move or a message is reworded.
