@@ -1,3 +1,4 @@
+import Diagrams
 import HaplanKit
 import Rendering
 import Reporting

@@ -182,7 +182,7 @@ package struct CheckReport {
 
 extension String {
   /// Returns whether this string sorts before `other` by UTF-8 bytes, without normalization.
-  func precedes(_ other: String) -> Bool { ByteSearch.isOrdered(self, other) }
+  package func precedes(_ other: String) -> Bool { ByteSearch.isOrdered(self, other) }
 }
 
 /// The errors in the input files, with the files needed to display them.

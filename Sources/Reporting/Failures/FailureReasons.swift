@@ -1,12 +1,12 @@
 internal import ClusterModel
-internal import FaultTolerance
+package import FaultTolerance
 internal import Rendering
 internal import Rules
 internal import Syntax
 
 extension FailureEffect {
   /// The services that are lost, as a user would notice them; `nil` if none or all of them are.
-  var partialLoss: String? {
+  package var partialLoss: String? {
     let lost = lostServices
     guard !lost.isEmpty, lost != Self.services else { return nil }
     let api =
@@ -25,7 +25,7 @@ extension FailureEffect {
 /// Puts the reason for each result of a `FailureList` into words.
 extension FailureList {
   /// Returns the cause of an outage, the condition of an unknown result, or else what is left.
-  func reason(for row: Row) -> String {
+  package func reason(for row: Row) -> String {
     var clauses = [phrase(forLeft: row.effect.left)].compactMap(\.self)
     clauses += row.effect.causes.map { clause(for: $0, of: row.failure) }
     let lost = cluster.dependencies.filter { row.effect.causes.contains(.dependency($0.element)) }

@@ -1,5 +1,5 @@
-internal import ClusterModel
-internal import FaultTolerance
+package import ClusterModel
+package import FaultTolerance
 internal import Rendering
 internal import Syntax
 
@@ -11,7 +11,8 @@ extension FailureList {
   /// The most characters that the names in a title can have in total before their role replaces them.
   private static let maxNameLength = 48
 
-  var cluster: Cluster { assessment.cluster }
+  /// The cluster whose failures the table lists.
+  package var cluster: Cluster { assessment.cluster }
 
   /// Returns the phrase for a failure as the first cell of a row.
   func title(of failure: ReviewedFailure) -> String { capitalized(phrase(for: failure)) }
@@ -25,7 +26,8 @@ extension FailureList {
     return isName ? phrase : phrase.sentenceCased
   }
 
-  func phrase(for failure: ReviewedFailure) -> String {
+  /// Returns a failure as it reads in the middle of a sentence.
+  package func phrase(for failure: ReviewedFailure) -> String {
     switch failure {
     case .nothing: return "the current state"
     case .restart: return "a restart of all machines"

@@ -54,7 +54,7 @@ package struct Summary: Hashable, Sendable {
   /// Whether `Not read` lists every key.
   var listsEveryKey = false
   /// Whether the lines omit the steps for the author of the config.
-  var isForReviewer = false
+  package var isForReviewer = false
   /// The headlines once the findings are fixed. Only `check` has them.
   var outlooks: [LabeledLine] = []
   /// The suppressed findings, with their terms. Only `check` has them.
@@ -110,7 +110,7 @@ package struct Summary: Hashable, Sendable {
   }
 
   /// The grade for an icon, which is never healthy for a cluster that fails `check`.
-  var overallStanding: VerdictLevel { unmet.isEmpty && errors.isEmpty ? standing : .fatal }
+  package var overallStanding: VerdictLevel { unmet.isEmpty && errors.isEmpty ? standing : .fatal }
 
   /// The lines below the headline, in reading order. `[LabeledLine](label, texts)` creates a line for each
   /// text that is not `nil`.

@@ -20,7 +20,7 @@ extension Summary {
   }
 
   /// The title as a sentence. If only config errors make the cluster fail, it adds their number.
-  var sentence: String {
+  package var sentence: String {
     var text = title
     let failsOnlyForErrors = !errors.isEmpty && standing != .fatal && demands.isEmpty
     if failsOnlyForErrors { text += "; the config has \(Words.counted(errors.count, "error"))" }

@@ -3,7 +3,7 @@ package import FaultTolerance
 
 extension Assessment {
   /// The typical topology that is evaluated when the input is incomplete, and a phrase naming it.
-  var typicalTopology: (words: String, assessment: Assessment)? {
+  package var typicalTopology: (words: String, assessment: Assessment)? {
     guard let supposed, !isStandaloneServer else { return nil }
     // The supposition is useful only if it gives a result: an outage or a known tolerance.
     guard supposed.status(of: .controlPlane) == .down || supposed.machineTolerance != nil

@@ -5,7 +5,7 @@ internal import Rules
 
 /// The content of a design review page, independent of the output format. It answers a reviewer's
 /// questions in order: is it highly available, what does a failure do, what is wrong, and where does it run.
-struct ReviewTable {
+package struct ReviewTable {
   enum Block {
     case grid(ReviewGrid)
     case paragraph(String)
@@ -25,7 +25,7 @@ struct ReviewTable {
   /// The blocks that follow those, if the page has the details.
   private(set) var details: [Block] = []
   /// The matrix by service; `nil` unless the page has the details.
-  let scenarios: ScenarioTable?
+  package let scenarios: ScenarioTable?
 
   var title: String { "\(name): control plane fault tolerance" }
 

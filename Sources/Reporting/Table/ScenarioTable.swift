@@ -1,12 +1,12 @@
 internal import ClusterModel
-internal import FaultTolerance
+package import FaultTolerance
 internal import Rendering
 internal import Syntax
 
 /// The matrix of the detailed table: the status of each service after each failure.
-struct ScenarioTable {
+package struct ScenarioTable {
   /// The sections of the table, in display order.
-  enum Group: CaseIterable {
+  package enum Group: CaseIterable {
     case fatal, survived, multipleFailures, unknown, cutLinks, dependencies
 
     var title: String {
@@ -47,7 +47,8 @@ struct ScenarioTable {
     }
   }
 
-  struct Row {
+  /// One failure and its result.
+  package struct Row {
     /// The failure.
     let title: String
     /// The machines lost with a failure domain, or an empty string.
@@ -56,7 +57,7 @@ struct ScenarioTable {
     let remark: String
     let answers: [Answer]
     /// The failures in this row; empty for other events.
-    var choices: [Assessment.Choice] = []
+    package var choices: [Assessment.Choice] = []
 
     /// Whether a missing fact could change a result.
     var isUncertain: Bool {
@@ -67,7 +68,7 @@ struct ScenarioTable {
   /// The headings of the status columns.
   let columnHeadings: [String]
   /// The non-empty sections.
-  let groups: [(group: Group, rows: [Row])]
+  package let groups: [(group: Group, rows: [Row])]
   /// The numbered footnotes in reading order, then a general note on outages.
   let footnotes: [String]
 

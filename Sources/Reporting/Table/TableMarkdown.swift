@@ -96,7 +96,7 @@ extension String {
   var sentence: String { sentenceCased + (isEmpty || hasSuffix(".") ? "" : ".") }
 
   /// The text with a capital first letter, unless it starts with a component's name.
-  var sentenceCased: String {
+  package var sentenceCased: String {
     let word = prefix { $0 != " " }
     let isName = ["etcd", "haproxy", "nginx", "keepalived"].contains(word) || word.contains("-")
     return isName ? self : capitalizedFirst

@@ -14,7 +14,7 @@ package struct TableReport {
   /// Whether a page also has the matrix by service, the failover times and the notes for the author.
   package var isDetailed = false
   /// Whether the page also shows each finding with its config, which has the name of its rule.
-  var hasExcerpts = false
+  package var hasExcerpts = false
 
   /// The steps for the author, which the table leaves out.
   package var nextSteps: [String] {

@@ -2,7 +2,7 @@ internal import FaultTolerance
 
 extension FailoverTime {
   /// The sentence for this time as that of client errors.
-  var clientErrorSentence: String {
+  package var clientErrorSentence: String {
     if isUnbounded { return "Clients can see errors or delays until the failure is repaired." }
     return latestDigits.map { "Clients can see errors for up to \($0) s." }
       ?? "It is unknown how long clients can see errors."
@@ -29,7 +29,7 @@ extension TimelineEvent {
   }
 
   /// The time, the event, and the setting behind it.
-  var cells: [String] {
+  package var cells: [String] {
     [time.spoken ?? "unknown", clause, setting + (isDefault ? " (default)" : "")]
   }
 }

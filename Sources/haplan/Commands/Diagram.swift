@@ -1,4 +1,5 @@
 import ArgumentParser
+import Diagrams
 import HaplanKit
 import Rendering
 import Reporting

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Diagrams
 import Fixing
 import HaplanKit
 import Reporting

@@ -8,6 +8,7 @@ import Settings
 import TestSupport
 import Testing
 
+@testable import Diagrams
 @testable import HaplanKit
 
 /// For random specs, `check` fails when it should, and the other commands agree with it.

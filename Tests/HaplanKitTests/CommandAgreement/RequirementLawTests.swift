@@ -1,4 +1,5 @@
 import ClusterModel
+import Diagrams
 import FaultTolerance
 import Foundation
 import HaplanKit

@@ -1,6 +1,6 @@
 internal import FaultTolerance
-internal import Rendering
-internal import Rules
+package import Rendering
+package import Rules
 internal import Syntax
 
 /// Renders a check report as a self-contained HTML page.
@@ -31,7 +31,7 @@ package enum CheckHTML {
   }
 
   /// Returns a heading, the problems, and the findings by severity; empty if there are none.
-  static func part(
+  package static func part(
     _ heading: String, _ title: String, _ problems: [ProblemReport.Problem],
     _ findings: [Finding], _ files: FileTexts
   ) -> String {

@@ -1,3 +1,5 @@
+internal import Reporting
+
 /// The card for one machine, which spans the columns of all its components.
 struct PictureCard {
   let model: PictureModel

@@ -1,3 +1,4 @@
+package import Reporting
 internal import Syntax
 
 /// Renders the diagram as a Mermaid flowchart, using only syntax that GitHub and GitLab have long

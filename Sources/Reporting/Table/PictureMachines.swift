@@ -1,29 +1,31 @@
-internal import ClusterModel
-internal import FaultTolerance
+package import ClusterModel
+package import FaultTolerance
 internal import Syntax
 
 /// The machines of a cluster and the components that run on each.
-struct PictureMachines {
+package struct PictureMachines {
   /// The component types, in the order that a request passes through them.
-  enum Tier: Int, CaseIterable { case balancer, server, member }
+  package enum Tier: Int, CaseIterable { case balancer, server, member }
 
-  struct Machine {
-    let name: String
-    var address: String?
-    var places: [FailureDomain]
+  /// One machine, with its failure domains and components.
+  package struct Machine {
+    package let name: String
+    package var address: String?
+    package var places: [FailureDomain]
     /// The element that represents this machine in the failure model.
-    let element: Element
+    package let element: Element
     /// Indices into the cluster's load balancers.
-    var balancers: [Int] = []
-    var server: Int?
+    package var balancers: [Int] = []
+    package var server: Int?
     /// Indices into the members of the main etcd.
-    var members: [Int] = []
+    package var members: [Int] = []
     /// The names of other etcd clusters with a member on this machine.
-    var others: [String] = []
+    package var others: [String] = []
     /// Whether this is a control-plane node, even if none of its components was found.
     var isControlPlane = false
 
-    var tiers: [Tier] {
+    /// The component types that run on the machine.
+    package var tiers: [Tier] {
       Tier.allCases.filter { tier in
         switch tier {
         case .balancer: !balancers.isEmpty
@@ -34,15 +36,15 @@ struct PictureMachines {
     }
   }
 
-  private(set) var all: [Machine] = []
+  package private(set) var all: [Machine] = []
   /// Maps an API server index to its machine.
-  private(set) var machineByServer: [Int: Int] = [:]
+  package private(set) var machineByServer: [Int: Int] = [:]
   /// Maps the index of a main etcd member to its machine.
-  private(set) var machineByMember: [Int: Int] = [:]
+  package private(set) var machineByMember: [Int: Int] = [:]
   /// The managed load balancers that have no failure domain, and so get no card.
-  private(set) var unplacedBalancers: [LoadBalancer] = []
+  package private(set) var unplacedBalancers: [LoadBalancer] = []
 
-  init(_ cluster: Cluster) {
+  package init(_ cluster: Cluster) {
     all = cluster.nodes.enumerated().map { index, node in
       Machine(
         name: node.name, address: node.address?.value, places: node.domains,
@@ -92,28 +94,28 @@ struct PictureMachines {
 }
 
 /// The connections between two tiers, and their description.
-struct TierConnections {
+package struct TierConnections {
   /// The machines that each machine connects to.
-  let targets: [Int: Set<Int>]
+  package let targets: [Int: Set<Int>]
   /// The machines that connections start from.
-  let sources: Set<Int>
+  package let sources: Set<Int>
   /// The machines that connections lead to.
-  let reached: Set<Int>
+  package let reached: Set<Int>
   /// The machines that should be reached but are not.
-  let missed: Set<Int>
+  package let missed: Set<Int>
   /// The machines that connect to themselves.
-  let inner: Set<Int>
+  package let inner: Set<Int>
   /// Whether every machine connects only to itself.
-  let isLocal: Bool
+  package let isLocal: Bool
   /// Alternative descriptions of the connections, longest first.
-  let rule: [String]
+  package let rule: [String]
   /// The missing connections, with sources grouped by the targets they miss.
-  let missingConnections: [(sources: [Int], targets: [Int])]
+  package let missingConnections: [(sources: [Int], targets: [Int])]
   /// Returns the display name of a target.
-  let named: (Int) -> String
+  package let named: (Int) -> String
 
   /// Creates a value from each source's actual targets (`ways`) and the expected ones (`wanted`).
-  init(
+  package init(
     _ ways: [Int: Set<Int>], wanted: Set<Int>, own: String, all: String,
     named: @escaping (Int) -> String
   ) {

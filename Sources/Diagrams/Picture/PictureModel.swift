@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Reporting
 internal import Syntax
 
 /// The content of a cluster diagram: machines by failure domain, their connections, and the effect

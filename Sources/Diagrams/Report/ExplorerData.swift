@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Reliability
+internal import Reporting
 internal import Syntax
 
 /// The data that explorer.js evaluates: one cluster's formulas, and the names that go with them.

@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Rendering
+package import Reporting
 internal import Rules
 internal import Syntax
 

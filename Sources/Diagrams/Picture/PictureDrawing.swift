@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Rendering
+internal import Reporting
 
 /// Draws one cluster. A row is a failure domain, a column is a tier, and a card is a machine. A
 /// rail between two columns connects every source to every target.

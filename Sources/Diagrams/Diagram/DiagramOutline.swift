@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Rendering
+internal import Reporting
 internal import Syntax
 
 /// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure

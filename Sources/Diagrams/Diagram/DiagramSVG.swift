@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Rendering
+package import Reporting
 
 /// Renders the diagram as self-contained SVG that follows the viewer's light or dark mode.
 package enum DiagramSVG {

@@ -1,4 +1,5 @@
 internal import Rendering
+package import Reporting
 internal import Syntax
 
 /// Renders the diagram for Graphviz. Each failure domain is one table node, not a cluster subgraph,
