@@ -172,16 +172,13 @@ struct DesignFigures {
 
   private mutating func addTolerance(_ assessment: Assessment, components: [ComponentTable.Row]) {
     let cluster = assessment.cluster
-    let figures = ClusterFigures.tolerances(of: ClusterFigures.evaluated(assessment, besides: nil))
+    let rows = assessment.assumingTypicalEtcd.tolerance(of: .controlPlane)
     let down =
       assessment.status(of: .controlPlane) == .down ? DesignFigure("down", meaning: .down) : nil
     for type in [.machine, .etcdMember, .loadBalancer]
       + cluster.levelsWidestFirst.map(FailureClass.domain)
     {
-      let figure = figures.first {
-        $0.metric == .tolerance && $0.service == .controlPlane && $0.failureClass == type
-      }
-      guard let text = figure?.value.spoken else { continue }
+      guard let text = rows.first(where: { $0.failureClass == type })?.countText else { continue }
       let tolerance = assessment.tolerance(against: type)
       var value = down ?? .tolerance(tolerance) ?? DesignFigure(text)
       // A component keeps its own figure in a faulty cluster, as do load balancers from a partial list.

@@ -1,6 +1,5 @@
 package import ClusterModel
 package import FaultTolerance
-internal import Rules
 internal import Syntax
 
 /// The differences between two versions of the config.
@@ -11,7 +10,7 @@ package struct DiffReport {
   }
 
   /// The reason why a cluster fails the comparison. The raw value is shown in its heading.
-  enum Failure: String {
+  package enum Failure: String {
     case worseFigure = "worse"
     case newFinding = "new finding"
     case unreplacedValue = "unreplaced value"
@@ -158,8 +157,6 @@ package struct DiffReport {
     package var revealed: [LocatedFinding] = []
     /// Remarks on the change that do not make it fail, each as a clause.
     package var notices: [String] = []
-    /// Whether the head still has a value that a fix made up and marked.
-    package var hasUnreplacedValue = false
     /// The way to accept the new errors and warnings; `nil` if there are none.
     package var acceptance: Acceptance?
     /// Whether a regression would remain after that, because no finding explains it.
@@ -168,12 +165,15 @@ package struct DiffReport {
     package var isCounted = true
     /// The reasons that the change gives for what it suppresses or accepts.
     package let reasons: [String]
+    /// The kind of change that makes the entry fail, if any.
+    package let failure: Failure?
 
     package init(
       name: String, change: Change, before: Summary?, after: Summary?, isSummaryChanged: Bool,
       facts: [Fact], newFindings: [LocatedFinding], gone: [LocatedFinding],
-      suppressed: [LocatedFinding] = [], reasons: [String] = []
+      suppressed: [LocatedFinding] = [], reasons: [String] = [], failure: Failure?
     ) {
+      self.failure = failure
       self.reasons = reasons
       self.name = name
       self.change = change
@@ -219,19 +219,6 @@ package struct DiffReport {
 
     /// Whether a regression is not accepted, or there is a new error or warning.
     package var isWorse: Bool { failure != nil }
-
-    /// The kind of change that makes the entry fail, if any.
-    var failure: Failure? {
-      if facts.contains(where: \.isRegression) { return .worseFigure }
-
-      let failing = newFindings.filter { $0.severity >= .warning }
-      if failing.isEmpty { return nil }
-
-      // A made-up value also keeps a requirement from being proven.
-      let rulesOfValues = [Catalog.placeholderLeft.name, Catalog.unprovenRequirement.name]
-      let isOnlyAboutValues = failing.allSatisfy { rulesOfValues.contains($0.rule) }
-      return hasUnreplacedValue && isOnlyAboutValues ? .unreplacedValue : .newFinding
-    }
 
     /// The facts for display, with identical changes to several services merged.
     var mergedFacts: [Fact] {
@@ -305,7 +292,13 @@ package struct DiffReport {
   /// The changed files that haplan does not evaluate, or for which a declaration stands in.
   package var uncompared: [String] = []
 
-  package init(entries: [Entry]) { self.entries = entries }
+  /// The result of this comparison.
+  package let outcome: Outcome
+
+  package init(entries: [Entry], outcome: Outcome) {
+    self.entries = entries
+    self.outcome = outcome
+  }
 
   /// Whether anything got worse.
   package var isWorse: Bool { entries.contains { $0.isWorse } }
@@ -314,17 +307,9 @@ package struct DiffReport {
   package var problems: [ProblemReport] = []
   /// The input problems that only an earlier commit has. Their files are among the `uncompared`.
   package var repaired: [ProblemReport.Problem] = []
-  /// Whether a changed file that was not compared fails the run.
-  package var isStrict = false
 
   /// The result of the run, which decides its last line and its exit status.
   package enum Outcome { case passed, failed, incomplete }
-
-  /// The result of this comparison.
-  package var outcome: Outcome {
-    if !problems.isEmpty { return .incomplete }
-    return isWorse || (isStrict && !uncompared.isEmpty) ? .failed : .passed
-  }
 
   /// `1 cluster changed, 2 unchanged, no regressions`.
   var summary: String {

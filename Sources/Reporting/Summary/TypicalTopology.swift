@@ -25,8 +25,13 @@ extension Assessment {
     return (typicalTopology.assessment, reason, typicalTopology.words)
   }
 
+  /// The assessment with a typical etcd topology if only that is unknown, and otherwise this one.
+  package var assumingTypicalEtcd: Assessment {
+    cluster.isControlPlaneComplete ? assumingTypicalTopology?.assessment ?? self : self
+  }
+
   /// The number of machine failures that the control plane always survives, if it is known.
-  var machineTolerance: Int? { tolerance(against: .machine).proven }
+  package var machineTolerance: Int? { tolerance(against: .machine).proven }
 
   /// Whether the control plane is proven to survive the loss of any one machine.
   var survivesAnyMachine: Bool { (machineTolerance ?? 0) > 0 }

@@ -13,7 +13,9 @@ extension Assessment {
   }
 
   /// Returns the availability and the downtime for a fraction of the time.
-  func availabilityWords(unavailability share: Double) -> (percentage: String, downtime: String) {
+  package func availabilityWords(unavailability share: Double) -> (
+    percentage: String, downtime: String
+  ) {
     let prefix = hasAvailabilityRequirement ? "" : "about "
     let downtime = "\(prefix)\(yearlyDowntime(unavailability: share)) a year"
     return (Self.availabilityPercentage(unavailability: share), downtime)

@@ -1,18 +1,20 @@
-internal import ClusterModel
-internal import FaultTolerance
+package import ClusterModel
+package import FaultTolerance
 
 /// The failover time of each component, from the events that `what-if` shows. It is that of the slowest
 /// event after a crash or a power loss.
-struct FailoverTimes {
+package struct FailoverTimes {
   /// The words in place of a time that has no limit.
   static let unbounded = "may never finish"
 
   /// Every event that a failure can cause, earliest first.
   let events: [TimelineEvent]
 
+  package init(events: [TimelineEvent]) { self.events = events }
+
   /// Returns the duration of a component's failover in words, or `nil` if it is unknown or no event
   /// ends a failover.
-  func durationText(for component: FailureClass) -> String? {
+  package func durationText(for component: FailureClass) -> String? {
     let finalEvents = events(ending: component)
     guard let slowest = finalEvents.last else { return nil }
     if slowest.time.isUnbounded { return Self.unbounded }

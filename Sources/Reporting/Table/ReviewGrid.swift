@@ -1,7 +1,7 @@
 /// One of the tables on a review page, independent of the output format. Its text may have code spans.
-struct ReviewGrid {
+package struct ReviewGrid {
   /// The purpose of a grid. The raw value is its heading on an HTML page.
-  enum Kind: String {
+  package enum Kind: String {
     case requirements = "Requirements"
     case findings = "Findings"
     case components = "Components"

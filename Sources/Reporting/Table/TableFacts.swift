@@ -5,27 +5,30 @@ internal import Syntax
 /// The facts of a table without its wording. They are embedded in a comment, so that the table can
 /// be checked after a new release or a user rewords it.
 package struct TableFacts {
-  static let opening = GeneratedTable.factsPrefix + "1"
-  static let closing = "-->"
+  /// The start of the comment with the facts, which its checksum follows.
+  package static let opening = GeneratedTable.factsPrefix + "1"
+
+  /// The end of that comment.
+  package static let closing = "-->"
   /// The start of a line that records the result of a requirement.
-  static let requirement = "requirement "
+  package static let requirement = "requirement "
 
   /// The start of a line that records a machine, a failure domain or a VIP that the table prints.
-  static let printed = "shows "
+  package static let printed = "shows "
 
   /// The start of a line that records the number of replicas of a component.
-  static let replicas = "replicas "
+  package static let replicas = "replicas "
 
   /// The start of a line that records the longest time in which the VIP moves after a crash.
-  static let crashFailover = "vipFailoverAfterCrash "
+  package static let crashFailover = "vipFailoverAfterCrash "
 
   /// The cluster name, then one line per fact.
-  let lines: [String]
+  package let lines: [String]
 
   /// The line for each machine, failure domain and VIP, with the name by which a table would print it.
-  private(set) var placement: [(name: String, line: String)] = []
+  package private(set) var placement: [(name: String, line: String)] = []
 
-  init(lines: [String]) { self.lines = lines }
+  package init(lines: [String]) { self.lines = lines }
 
   package init(_ assessment: Assessment) {
     var lines = [Self.title(assessment), Self.etcdLine(of: assessment.cluster)]
@@ -75,7 +78,7 @@ package struct TableFacts {
   }
 
   /// Returns the line for a class, or `nil` if it has no replicas.
-  static func line(replicasOf name: String, count: String) -> String? {
+  package static func line(replicasOf name: String, count: String) -> String? {
     guard FailureClass.replicated.contains(where: { $0.name == name }) else { return nil }
     return "\(replicas)\(name) \(plain(count))"
   }
@@ -131,21 +134,23 @@ package struct TableFacts {
   }
 
   /// Returns the first line of a cluster's facts, which identifies its table.
-  static func title(_ assessment: Assessment) -> String {
+  package static func title(_ assessment: Assessment) -> String {
     title(ofCluster: assessment.cluster.name)
   }
 
-  static func title(ofCluster name: String) -> String { "cluster \(plain(name))" }
+  /// Returns the title of a table from its cluster's name.
+  package static func title(ofCluster name: String) -> String { "cluster \(plain(name))" }
 
-  var title: String { lines.first ?? "" }
+  /// The first line, which identifies the table.
+  package var title: String { lines.first ?? "" }
 
   /// Returns the line that records the result of a requirement.
-  static func line(requirement id: String, status: String) -> String {
+  package static func line(requirement id: String, status: String) -> String {
     "\(requirement)\(plain(id)) \(plain(status))"
   }
 
   /// Returns the facts that a table in the given layout can state.
-  func lines(in layout: TableLayout, isJSON: Bool) -> [String] {
+  package func lines(in layout: TableLayout, isJSON: Bool) -> [String] {
     lines.filter { line in
       if line.hasPrefix(Self.requirement) { return layout.showsRequirements }
       if line.hasPrefix(Self.crashFailover) { return layout.showsCrashFailover && !isJSON }
@@ -162,7 +167,7 @@ package struct TableFacts {
   }
 
   /// Percent-encodes the characters that could end an HTML comment or separate facts.
-  static func plain(_ text: String) -> String {
+  package static func plain(_ text: String) -> String {
     var result = ""
     for scalar in Visible.text(text).unicodeScalars {
       // A single hyphen is harmless, but `--` could end the comment.
@@ -192,9 +197,9 @@ package struct TableFacts {
 }
 
 /// Extracts the numbers and outcomes from a table, ignoring its wording.
-enum Figures {
+package enum Figures {
   /// Returns a 64-bit FNV-1a checksum, in hex, of the numbers and outcomes in order.
-  static func sum(of text: String, layout: TableLayout) -> String {
+  package static func sum(of text: String, layout: TableLayout) -> String {
     let all = figures(of: text, words: layout.outcomeWords).map { $0 + "\0" }.joined()
     return String(Fingerprints.hash(all).prefix(16))
   }

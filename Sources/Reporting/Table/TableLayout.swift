@@ -5,14 +5,17 @@ internal import Syntax
 /// `table --check --exact` compares bytes only for the current layout. Raise `current` in any release
 /// that prints different bytes for unchanged input, so that committed tables are compared by their
 /// facts until they are updated.
-struct TableLayout: Equatable {
-  static let current = TableLayout(number: 20)
+package struct TableLayout: Equatable {
+  /// The layout that this release writes.
+  package static let current = TableLayout(number: 20)
   /// The layout of tables written before layouts were numbered.
-  static let first = TableLayout(number: 1)
+  package static let first = TableLayout(number: 1)
 
   private static let prefix = GeneratedTable.openingPrefix
 
   let number: Int
+
+  package init(number: Int) { self.number = number }
 
   /// The comment that opens a table.
   var marker: String {
@@ -23,10 +26,10 @@ struct TableLayout: Equatable {
   var showsRequirements: Bool { number >= 2 }
 
   /// Whether the failover times in this layout cover a crash as well as a power loss.
-  var showsCrashFailover: Bool { number >= 12 }
+  package var showsCrashFailover: Bool { number >= 12 }
 
   /// Whether this layout records the certain single points of failure of a service whose status is unknown.
-  var recordsCertainPoints: Bool { number >= 18 }
+  package var recordsCertainPoints: Bool { number >= 18 }
 
   /// The words in table rows that the checksum covers along with the numbers. The list of a released
   /// layout must never change.
@@ -45,7 +48,7 @@ struct TableLayout: Equatable {
 
 extension TableLayout {
   /// Reads the layout from a line that opens a table. Returns `nil` for any other line.
-  init?(marker line: Substring) {
+  package init?(marker line: Substring) {
     guard line.hasPrefix(Self.prefix) else { return nil }
     let rest = line.dropFirst(Self.prefix.count)
     let digits = rest.prefix(while: \.isNumber)

@@ -1,5 +1,5 @@
 internal import ClusterModel
-internal import FaultTolerance
+package import FaultTolerance
 internal import Rendering
 internal import Syntax
 
@@ -16,17 +16,17 @@ package enum TableMarkdown {
   }
 
   /// Returns one cluster's table, including the enclosing comments.
-  static func block(_ assessment: Assessment, of report: TableReport) -> String {
+  package static func block(_ assessment: Assessment, of report: TableReport) -> String {
     TableFacts(assessment).wrapping(text(ReviewTable(assessment, of: report)))
   }
 
   /// The header line of the overview in every release, by which `--update` recognizes it.
-  static let overviewHeaders = [
+  package static let overviewHeaders = [
     "| Cluster | etcd members | Fault tolerance |", "| Cluster | etcd voters | What it survives |",
   ]
 
   /// Returns the table with one row per cluster that precedes the tables of several clusters.
-  static func overview(_ report: TableReport) -> [String] {
+  package static func overview(_ report: TableReport) -> [String] {
     Markdown.grid(
       ["Cluster", "etcd members", "Fault tolerance"],
       report.clusters.map { assessment in

@@ -68,10 +68,12 @@ struct RepairedFiles {
     }
 
     let acceptance = Acceptance(base: base, before, head: head, after)
+    let facts = acceptance.marking([cut], findings: [])
     return DiffReport.Entry(
       name: name, change: .changed, before: old.summary, after: new.summary,
-      isSummaryChanged: false, facts: acceptance.marking([cut], findings: []), newFindings: [],
-      gone: [], reasons: acceptance.generalReasons)
+      isSummaryChanged: false, facts: facts, newFindings: [],
+      gone: [], reasons: acceptance.generalReasons,
+      failure: DiffVerdict.failure(facts: facts, newFindings: [], in: after))
   }
 
   /// Returns the fact that a count has dropped, if both sides state it in a file that could be read.

@@ -1,3 +1,5 @@
+internal import Reporting
+
 /// One cluster's table as found in a Markdown or HTML document.
 struct WrittenTable {
   let layout: TableLayout

@@ -1,5 +1,6 @@
 internal import FaultTolerance
 package import Rendering
+package import Reporting
 internal import Syntax
 
 /// A user's document with a current table for each cluster of a run. Everything else stays as it is,

@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Rendering
+internal import Reporting
 internal import Syntax
 
 /// The differences between a table's recorded facts and the current ones, as far as the table shows them.

@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 internal import Rendering
+package import Reporting
 internal import Syntax
 
 /// Compares tables that were written earlier with the current results.

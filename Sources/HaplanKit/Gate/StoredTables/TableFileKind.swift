@@ -1,3 +1,4 @@
+internal import Reporting
 internal import Syntax
 
 /// The kinds of file that hold tables. Only a file's content decides whether haplan wrote all of it.

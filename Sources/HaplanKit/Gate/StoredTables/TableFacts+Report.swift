@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Reporting
 internal import Syntax
 
 extension TableFacts {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Reporting
 internal import Syntax
 
 /// The recorded facts as a stored table shows them: which ones, at what precision, and in which words.

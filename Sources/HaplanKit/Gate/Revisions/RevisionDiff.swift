@@ -119,12 +119,17 @@ package struct RevisionDiff {
     entries.sort { ByteSearch.isOrdered($0.name, $1.name) }
     if let entry = entryOutsideClusters(besides: repairs) { entries.append(entry) }
 
-    var report = DiffReport(entries: entries)
+    let notCompared = (repairs.problems.map(\.path) + uncompared).uniqued
+    let problems = [ownProblemsOfBase, head.report.problems].filter { !$0.isEmpty }
+    let outcome = DiffVerdict.outcome(
+      of: entries, uncompared: notCompared, problems: problems,
+      isStrict: head.reading.options.isStrict)
+
+    var report = DiffReport(entries: entries, outcome: outcome)
     report.unreadable = unreadable
     report.repaired = repairs.problems
-    report.uncompared = (repairs.problems.map(\.path) + uncompared).uniqued
-    report.problems = [ownProblemsOfBase, head.report.problems].filter { !$0.isEmpty }
-    report.isStrict = head.reading.options.isStrict
+    report.uncompared = notCompared
+    report.problems = problems
     return report
   }
 
@@ -148,7 +153,8 @@ package struct RevisionDiff {
 
     var entry = DiffReport.Entry(
       name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
-      facts: [], newFindings: new, gone: changes.gone)
+      facts: [], newFindings: new, gone: changes.gone,
+      failure: DiffVerdict.failure(facts: [], newFindings: new, in: nil))
     entry.acceptance = head.acceptance(of: new, in: nil)
     return entry
   }

@@ -1,50 +1,49 @@
-package import ClusterModel
-package import FaultTolerance
+internal import ClusterModel
+internal import FaultTolerance
 internal import Rendering
+internal import Reporting
 internal import Syntax
 
 /// The figures of one cluster that `diff` compares, in report order.
-package struct ClusterFigures {
+struct ClusterFigures {
   /// One figure, with its labels and the direction that counts as better.
-  package struct Figure {
+  struct Figure {
     /// The direction in which a figure improves.
-    package enum Meaning {
+    enum Meaning {
       case moreIsBetter, lessIsBetter, neither
       /// The true value may be lower, so only a decrease proves anything.
       case upperBound
     }
 
-    package let metric: DiffReport.Metric
-    package let subject: String?
-    package var service: Service?
-    package var failureClass: FailureClass?
-    package let value: DiffReport.Value
-    package let meaning: Meaning
+    let metric: DiffReport.Metric
+    let subject: String?
+    var service: Service?
+    var failureClass: FailureClass?
+    let value: DiffReport.Value
+    let meaning: Meaning
     /// The number that decides whether the figure gets better or worse, if that is not its value.
-    package var rank: Double?
+    var rank: Double?
   }
 
   /// The evidence for the way from clients to the API, from the weakest to the strongest.
-  package enum ClientAccess: Comparable { case unknown, assumed, known }
+  enum ClientAccess: Comparable { case unknown, assumed, known }
 
-  package let summary: Summary
+  let summary: Summary
   /// Whether the input shows if the control plane survives a failure, once every component starts.
-  package let hasVerdict: Bool
+  let hasVerdict: Bool
   /// How well the input shows the way from clients to the API.
-  package let clientAccess: ClientAccess
+  let clientAccess: ClientAccess
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
   /// The assessment of the cluster as it is described.
-  package let described: Assessment
+  let described: Assessment
   /// The assessment once every component starts.
-  package let working: Assessment
+  let working: Assessment
 
-  package init(_ assessment: Assessment) {
+  init(_ assessment: Assessment) {
     described = assessment
     summary = assessment.summary
-    let evaluated =
-      assessment.cluster.isControlPlaneComplete
-      ? assessment.assumingTypicalTopology?.assessment ?? assessment : assessment
+    let evaluated = assessment.assumingTypicalEtcd
     let started = evaluated.withoutStartupFailures
     hasVerdict = started.status(of: .controlPlane) == .down || started.machineTolerance != nil
     working = evaluated.onceStarted ?? evaluated
@@ -58,21 +57,18 @@ package struct ClusterFigures {
 
   /// Returns whether less is known about client access than in an earlier version, other than because
   /// the control plane has outgrown the same load balancers.
-  package func hasLostClientAccess(since earlier: ClusterFigures) -> Bool {
+  func hasLostClientAccess(since earlier: ClusterFigures) -> Bool {
     clientAccess < earlier.clientAccess && !working.hasFoundBalancers(asGoodAs: earlier.working)
   }
 
   /// Returns the assessment behind the figures. If the etcd topology is unknown, it assumes stacked etcd as
   /// the verdict does, unless the `other` revision has external etcd.
-  package static func evaluated(_ described: Assessment, besides other: Cluster?) -> Assessment {
-    guard described.cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external else {
-      return described
-    }
-    return described.assumingTypicalTopology?.assessment ?? described
+  static func evaluated(_ described: Assessment, besides other: Cluster?) -> Assessment {
+    other?.etcd.topology?.value == .external ? described : described.assumingTypicalEtcd
   }
 
   /// Returns the figures of an `evaluated` assessment, apart from its `times`.
-  package static func tolerances(of assessment: Assessment) -> [Figure] {
+  static func tolerances(of assessment: Assessment) -> [Figure] {
     let cluster = assessment.cluster
     var figures = Self.etcd(EtcdFacts(assessment.cluster))
     let outages = cluster.spoken(cluster.stated.outages ?? [])
@@ -87,7 +83,7 @@ package struct ClusterFigures {
 
   /// Returns the parts of the summary that count as a change: its claims and their evidence, but
   /// not its advice. Paths lose the `root` prefix, which always differs between the sides.
-  package func claims(below root: String) -> [String] {
+  func claims(below root: String) -> [String] {
     let texts = [summary, assumedSummary].compactMap(\.self).flatMap { summary in
       var claims = summary
       // An unmet requirement is compared as a finding.
@@ -99,7 +95,7 @@ package struct ClusterFigures {
   }
 
   /// Lists the machines of a partly described cluster, because its headline only counts them.
-  package static func foundMachineNames(in cluster: Cluster, besides other: Cluster) -> [Figure] {
+  static func foundMachineNames(in cluster: Cluster, besides other: Cluster) -> [Figure] {
     guard !cluster.isControlPlaneComplete, !other.isControlPlaneComplete else { return [] }
 
     func figure(_ metric: DiffReport.Metric, _ subject: String, _ names: [String]) -> Figure {
@@ -145,18 +141,12 @@ package struct ClusterFigures {
         meaning: .moreIsBetter)
     ]
     figures += assessment.tolerance(of: service).map { row in
-      // If failures of this type can never take the service down, their count does not matter.
-      let isAny = row.figures.map { $0.weakestCut == nil } ?? false
-      let text =
-        switch row.tolerance {
-        case .exact(let count): isAny ? "any" : "\(count)"
-        case .atMost(let count): isAny ? "≤ any" : "≤ \(count)"
-        case .unknown: "unknown"
-        }
-      return Figure(
+      Figure(
         metric: .tolerance, subject: "\(Words.plural(of: row.failureClass)) that can be lost",
         service: service, failureClass: row.failureClass,
-        value: .init(text, number: row.tolerance.limit.map { isAny ? .infinity : Double($0) }),
+        value: .init(
+          row.countText,
+          number: row.tolerance.limit.map { row.survivesAnyNumber ? .infinity : Double($0) }),
         meaning: row.tolerance.proven == nil ? .upperBound : .moreIsBetter)
     }
     // The length of a partial list proves nothing. `FigureChanges.addingCertainLosses` compares those.
@@ -188,7 +178,7 @@ package struct ClusterFigures {
   }
 
   /// Returns the single points of failure as a list. `number` ranks it.
-  package static func value(of points: SinglePointsOfFailure, number: Double? = nil)
+  static func value(of points: SinglePointsOfFailure, number: Double? = nil)
     -> DiffReport.Value
   {
     guard let known = points.known else { return .init("unknown") }
@@ -209,7 +199,7 @@ package struct ClusterFigures {
   }
 
   /// Returns the failover times.
-  package static func times(of assessment: Assessment) -> [Figure] {
+  static func times(of assessment: Assessment) -> [Figure] {
     // These differ between healthy designs, and no requirement limits them.
     let neutral: [(Timing, String, TimelineEvent.Kind)] = [
       (.vipFailover, "worst-case VIP failover", .vipMoves),
@@ -250,7 +240,7 @@ package struct ClusterFigures {
   }
 
   /// Formats a number with at most two decimal places and no trailing zeros.
-  package static func formatNumber(_ number: Double) -> String {
+  static func formatNumber(_ number: Double) -> String {
     let hundredths = (number * 100).rounded() / 100
     return hundredths == hundredths.rounded() && hundredths.magnitude < 1e15
       ? String(Int(hundredths)) : String(hundredths)

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Reporting
 
 /// Pairs the tables in a file with the clusters of a run, by name. It never guesses that a cluster was
 /// renamed or removed, because a run may have only some of the clusters as its input.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Reporting
 internal import Syntax
 
 /// The Markdown table with one row per cluster, as found above a document's first table.

@@ -60,14 +60,15 @@ extension RevisionDiff {
     let accepted = findings.accepted.map(\.finding)
     let reasons =
       findings.accepted.map { $0.expiry == nil ? $0.reason : $0.terms } + acceptance.generalReasons
+    let markedFacts = acceptance.marking(facts, findings: accepted)
     var entry = DiffReport.Entry(
       name: name, change: change, before: old?.summary, after: new?.summary,
-      isSummaryChanged: isSummaryChanged, facts: acceptance.marking(facts, findings: accepted),
+      isSummaryChanged: isSummaryChanged, facts: markedFacts,
       newFindings: findings.new, gone: findings.gone, suppressed: accepted.map(head.located),
-      reasons: reasons.filter { !$0.isEmpty }.uniqued)
+      reasons: reasons.filter { !$0.isEmpty }.uniqued,
+      failure: DiffVerdict.failure(facts: markedFacts, newFindings: findings.new, in: after))
     entry.revealed = findings.revealed
     entry.notices = notices
-    entry.hasUnreplacedValue = after?.stated.marks.contains { $0.madeUpValue != nil } ?? false
     entry.acceptance = head.acceptance(of: findings.new, in: after)
 
     let ifAllAreSuppressed = acceptance.marking(
