@@ -90,46 +90,118 @@ extension PictureModel.Band {
       frame.right - frame.left - 24 - gaugeWidth(frame))
   }
 
+  /// The distances in a banner, in pixels.
+  private enum Banner {
+    /// The space between the side of the banner and its text.
+    static let padding = 12.0
+    static let cornerRadius = 6.0
+    /// The height of a row with a heading or a result. Its baseline is at the bottom.
+    static let rowHeight = 20.0
+    /// The distance from the top of a row to the center of its mark.
+    static let markOffset = 15.0
+    /// The distances from the left side to the marks and the text, if the domain has no name.
+    static let markIndent = 18.0
+    static let textIndent = 32.0
+    /// The space that the box of an unnamed domain leaves free around it.
+    static let inset = 2.0
+    static let questionMarkSize = 6.0
+    /// The distances from the top of the last row to the gauge, and to the first baseline of the explanation.
+    static let gaugeOffset = 31.0
+    static let explanationOffset = 42.0
+    static let explanationLineHeight = 16.0
+    /// The space between the gauge and the explanation.
+    static let gaugeSpacing = 8.0
+    /// The shift that puts a one-pixel outline on whole pixels.
+    static let halfPixel = 0.5
+  }
+
+  /// The style of the text in a banner.
+  private var bannerInk: String { isFatal ? "hp-onbad" : "hp-ink" }
+
   /// Draws a domain's banner in a narrow diagram: its name, the result and the reason. Connections
   /// pass behind it.
   func drawBanner(
     _ canvas: inout PictureCanvas, _ frame: PictureFrame, _ level: String, _ top: Double
   ) {
-    let (left, right, height) = (frame.left, frame.right, bannerHeight(frame, level))
-    let ink = isFatal ? "hp-onbad" : "hp-ink"
-    var y = top
     canvas.open(title(level) ?? "\(DomainType(level).noun) unknown", showing: element(level))
     defer { canvas.close() }
-    if name != nil {
-      canvas.box(
-        left, y, right - left, height, isFatal ? "hp-bad" : "hp-tab", radius: 6)
-      if let answer {
-        canvas.openDesignResult()
-        defer { canvas.close() }
-        canvas.text(right - 12, y + 20, answer.title, .bold, ink, isAtEnd: true)
-        canvas.mark(right + 1 - resultWidth, y + 15, mark.sign, isFatal ? "hp-onmark" : mark.style)
-      }
-      y += canvas.lines(left + 12, y + 20, heading(frame, level), .answer, ink)
-    } else {
-      canvas.box(left + 2, y + 2, right - left - 4, height - 2, "hp-paper")
-      canvas.mark(left + 18, y + 15, .question, "hp-mark", size: 6)
-      y += canvas.lines(left + 32, y + 20, heading(frame, level), .answer, "hp-ink")
-      if let answer {
-        canvas.openDesignResult()
-        defer { canvas.close() }
-        canvas.mark(left + 18, y + 35, mark.sign, mark.style)
-        canvas.text(left + 32, y + 40, answer.title, .bold, "hp-ink")
-        y += 20
-      }
+
+    let lastRowTop =
+      name == nil
+      ? drawUnnamedHeading(&canvas, frame, level, top: top)
+      : drawNamedHeading(&canvas, frame, level, top: top)
+    drawExplanation(&canvas, frame, belowRowAt: lastRowTop)
+  }
+
+  /// Draws a filled box with the name at the left and the result at the right. Returns the top of the last row.
+  private func drawNamedHeading(
+    _ canvas: inout PictureCanvas, _ frame: PictureFrame, _ level: String, top: Double
+  ) -> Double {
+    let baseline = top + Banner.rowHeight
+    canvas.box(
+      frame.left, top, frame.right - frame.left, bannerHeight(frame, level),
+      isFatal ? "hp-bad" : "hp-tab", radius: Banner.cornerRadius)
+
+    if let answer {
+      canvas.openDesignResult()
+      defer { canvas.close() }
+      canvas.text(
+        frame.right - Banner.padding, baseline, answer.title, .bold, bannerInk, isAtEnd: true)
+
+      let markCenter = frame.right + 1 - resultWidth
+      canvas.mark(
+        markCenter, top + Banner.markOffset, mark.sign, isFatal ? "hp-onmark" : mark.style)
     }
+
+    let heightOfExtraLines = canvas.lines(
+      frame.left + Banner.padding, baseline, heading(frame, level), .answer, bannerInk)
+    return top + heightOfExtraLines
+  }
+
+  /// Draws a plain box with a question mark and the heading, and the result in a row of its own. Returns the
+  /// top of the last row.
+  private func drawUnnamedHeading(
+    _ canvas: inout PictureCanvas, _ frame: PictureFrame, _ level: String, top: Double
+  ) -> Double {
+    let markCenter = frame.left + Banner.markIndent
+    let textStart = frame.left + Banner.textIndent
+    canvas.box(
+      frame.left + Banner.inset, top + Banner.inset, frame.right - frame.left - 2 * Banner.inset,
+      bannerHeight(frame, level) - Banner.inset, "hp-paper")
+    canvas.mark(
+      markCenter, top + Banner.markOffset, .question, "hp-mark", size: Banner.questionMarkSize)
+
+    let heightOfExtraLines = canvas.lines(
+      textStart, top + Banner.rowHeight, heading(frame, level), .answer, "hp-ink")
+    guard let answer else { return top + heightOfExtraLines }
+
+    let resultTop = top + heightOfExtraLines + Banner.rowHeight
     canvas.openDesignResult()
     defer { canvas.close() }
-    let width = gaugeWidth(frame)
+    canvas.mark(markCenter, resultTop + Banner.markOffset, mark.sign, mark.style)
+    canvas.text(textStart, resultTop + Banner.rowHeight, answer.title, .bold, "hp-ink")
+    return resultTop
+  }
+
+  /// Draws the gauge of etcd members, if there is one, and the explanation to its right.
+  private func drawExplanation(
+    _ canvas: inout PictureCanvas, _ frame: PictureFrame, belowRowAt rowTop: Double
+  ) {
+    canvas.openDesignResult()
+    defer { canvas.close() }
+
+    let start = frame.left + Banner.padding
+    let gaugeWidth = gaugeWidth(frame)
     if let count = answer?.count {
-      Self.drawGauge(&canvas, count, left + 12.5, y + 31, width - 8, isOnAlarm: isFatal)
+      Self.drawGauge(
+        &canvas, count, start + Banner.halfPixel, rowTop + Banner.gaugeOffset,
+        gaugeWidth - Banner.gaugeSpacing, isOnAlarm: isFatal)
     }
+
     for (index, line) in explanation(frame).enumerated() {
-      canvas.text(left + 12 + width, y + 42 + Double(index) * 16, line, .small, ink)
+      let baseline =
+        rowTop + Banner.explanationOffset + Double(index) * Banner.explanationLineHeight
+      canvas.text(start + gaugeWidth, baseline, line, .small, bannerInk)
     }
   }
 }

@@ -76,28 +76,42 @@ extension DrainQuery {
     return locationDoubt(assessment) ?? membershipDoubt(assessment.cluster) ?? verdict
   }
 
-  /// Withholds a yes that is true only if the members at unmatched addresses are external.
+  /// Withholds a yes that is true only if the etcd members at unmatched addresses are external. They may
+  /// instead run on the control-plane nodes, and then each node that leaves takes one with it.
   private func locationDoubt(_ assessment: Assessment) -> DrainVerdict? {
-    let cluster = assessment.cluster
-    let leaving = cluster.cordonedMachines.union(machines)
-      .subtracting(cluster.downMachines.subtracting(cluster.machinesWithCurrentLeases))
-    let count = cluster.controlPlaneNodes.count { leaving.contains($0.name) }
-    let unlocated = cluster.stated.presence.unlocatedMembers
-    guard !skipped.contains(.memberLocation), !unlocated.isEmpty, count > 0 else { return nil }
-    let unconfirmed = skipped.contains(.componentHealth) ? [] : cluster.stated.presence.unconfirmed
-    let lost = assessment.unlocatedMembers(lostWith: count, besides: unconfirmed)
-    guard verdict(in: assessment.assumingDown(unconfirmed + lost)).answer != .yes else {
-      return nil
+    let presence = assessment.cluster.stated.presence
+    let unlocated = presence.unlocatedMembers
+    guard !skipped.contains(.memberLocation), !unlocated.isEmpty else { return nil }
+
+    let leavingCount = countOfLeavingNodes(in: assessment.cluster)
+    guard leavingCount > 0 else { return nil }
+
+    // In the worst case, the unconfirmed components are down, and the nodes take healthy members with them.
+    let unconfirmed = skipped.contains(.componentHealth) ? [] : presence.unconfirmed
+    let lostMembers = assessment.unlocatedMembers(lostWith: leavingCount, besides: unconfirmed)
+    let isSafeAnyway =
+      verdict(in: assessment.assumingDown(unconfirmed + lostMembers)).answer == .yes
+    if isSafeAnyway { return nil }
+
+    var remedies = ["pass --skip member-location if etcd is external"]
+    if let member = unconfirmed.first(where: { $0.failureClass == .etcdMember }),
+      case .unconfirmed(_, let confirmation) = member.state
+    {
+      remedies.insert(confirmation, at: 0)
     }
-    let confirm =
-      unconfirmed.first { $0.failureClass == .etcdMember }.flatMap { member in
-        if case .unconfirmed(_, let remedy) = member.state { remedy + ", or " } else { nil }
-      } ?? ""
     return .unknown(
       .memberLocation,
       "no node has the address of \(Words.noun("etcd member", for: unlocated.count)) "
         + "\(Words.listed(unlocated)), so etcd may run on the control-plane nodes, and too few "
-        + "members are confirmed up; \(confirm)pass --skip member-location if etcd is external")
+        + "members are confirmed up; \(remedies.joined(separator: ", or "))")
+  }
+
+  /// Returns the number of drained or cordoned control-plane nodes that may still run an etcd member. A node
+  /// that is down has already lost its member, unless its current lease shows that it is only NotReady.
+  private func countOfLeavingNodes(in cluster: Cluster) -> Int {
+    let stopped = cluster.downMachines.subtracting(cluster.machinesWithCurrentLeases)
+    let leaving = cluster.cordonedMachines.union(machines).subtracting(stopped)
+    return cluster.controlPlaneNodes.count { leaving.contains($0.name) }
   }
 
   /// Withholds a yes if etcd may count a member that the input does not show, which would raise the quorum.

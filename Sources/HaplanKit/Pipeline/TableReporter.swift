@@ -24,19 +24,23 @@ package enum TableReporter {
       clusters: boxes.map(\.assessment), files: reading.files, version: HaplanVersion.text)
   }
 
-  /// Compares designs, and evaluates the requirements of each for all of them. The designs must have been
-  /// read with `Options.comparesDesigns`. `premises` has the assumptions behind `GeneratedDesigns`.
+  /// Returns the table that compares the clusters of these reports, each as one design. `premises` has the
+  /// assumptions that the designs were generated from, and is `nil` if they come from files.
   package static func comparison(
     of reports: [(path: String, table: TableReport)], premises: [String]? = nil
   ) -> DesignComparison {
-    let designs = reports.flatMap(\.table.clusters)
-    return DesignComparison(reports, premises: premises) { design in
-      assessments(of: design, againstRequirementsOf: designs)
+    let allDesigns = reports.flatMap(\.table.clusters)
+
+    // A requirement needs a result in every column, even if only one design states it.
+    func underOtherRequirements(_ design: Assessment) -> [Assessment] {
+      assessments(of: design, againstRequirementsOf: allDesigns)
     }
+    return DesignComparison(reports, premises: premises, variants: underOtherRequirements)
   }
 
   /// Assesses a design once for each other design that adds a requirement, with only that design's
-  /// requirements.
+  /// requirements. The design must have been read with `Options.comparesDesigns`, which records the findings
+  /// that could keep a requirement from being proven.
   private static func assessments(of design: Assessment, againstRequirementsOf others: [Assessment])
     -> [Assessment]
   {

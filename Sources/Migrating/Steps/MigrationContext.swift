@@ -115,16 +115,19 @@ struct MigrationContext {
         "etcdctl endpoint status --cluster -w table",
         expect: "every member has a row and no error; exactly one IS LEADER")
     }
-    let dead = present(state).filter { !isAlive($0) }.map { member($0).label }
-    let live = Set(migration.liveVoters(state))
-    let left = dead.filter { name in
-      present(state).contains { member($0).label == name && !live.contains($0) }
-    }
+
+    let unhealthy = membersStillDown(in: state).map { member($0).label }
     return Check(
       "etcdctl endpoint health --cluster",
-      expect: left.isEmpty
+      expect: unhealthy.isEmpty
         ? "every member is healthy"
-        : "every member except \(left.joined(separator: ", ")) is healthy")
+        : "every member except \(unhealthy.joined(separator: ", ")) is healthy")
+  }
+
+  /// Returns the members that were down before the migration, and that no step has removed or revived yet.
+  private func membersStillDown(in state: MigrationState) -> [Int] {
+    let live = Set(migration.liveVoters(state))
+    return present(state).filter { !isAlive($0) && !live.contains($0) }
   }
 
   /// Returns a command that fails unless etcd has the voting members of a state, and the live ones

@@ -44,51 +44,89 @@ struct TerraformWorkspace: Sendable {
     add(module, inputs: [file], isRoot: true, loader: TerraformLoader(inputs: [], companions: nil))
   }
 
+  /// The files of one module that are among the inputs. Only those can have a result.
+  private struct ModuleInputs {
+    let files: [SourceFile]
+    let first: SourceFile
+    let ids: Set<FileID>
+
+    init?(_ files: [SourceFile]) {
+      guard let first = files.first else { return nil }
+      (self.files, self.first, ids) = (files, first, Set(files.map(\.id)))
+    }
+
+    /// Returns the file that states a fact, or the first input if that file was not passed.
+    func owner(of span: Span?) -> FileID {
+      span.flatMap { ids.contains($0.file) ? $0.file : nil } ?? first.id
+    }
+  }
+
+  /// Reads a module, and records its clusters, load balancers and problems under the inputs that state them.
+  /// `states` has the Terraform states in its directory.
   private mutating func add(
     _ module: TerraformModule, inputs: [SourceFile], states: [SourceFile] = [], isRoot: Bool,
     loader: TerraformLoader
   ) {
-    guard let first = inputs.first else { return }
-    let ids = Set(inputs.map(\.id))
-    let facts = FactReader(FormatInput(parsing: first), isRunnable: false)
-    let root = TerraformRoot(module, inputs: ids, facts: facts, loader: loader)
+    guard let inputs = ModuleInputs(inputs) else { return }
+    let facts = FactReader(FormatInput(parsing: inputs.first), isRunnable: false)
+    let root = TerraformRoot(module, inputs: inputs.ids, facts: facts, loader: loader)
+
     var found = ReadResult(parts: isRoot ? root.clusters() : [])
     if states.contains(where: { Self.state($0, outranks: found.parts) }) {
-      for part in found.parts where ids.contains(part.anchor.file) {
-        results[part.anchor.file]?.isRecognized = true
-        results[part.anchor.file]?.notes = [
-          "ignored this count, because the Terraform state beside it lists the machines"
-        ]
-      }
+      noteOutrankedCounts(of: found.parts, in: inputs)
       found.parts = []
     }
     if found.parts.contains(where: { $0.nodesStatedAt != nil }) {
       directoriesWithNodeCount.insert(module.directory)
     }
     if module.words.mayHaveBalancer { found.addBalancers(of: root.resources(isRoot: isRoot)) }
-    // A fact belongs to the file that states it, unless only another file was passed.
-    func owner(_ span: Span?) -> FileID {
-      span.flatMap { ids.contains($0.file) ? $0.file : nil } ?? first.id
+
+    record(found.parts, in: inputs, filesRead: root.filesRead)
+    let syntaxErrors = relevantSyntaxErrors(of: module, in: inputs, besides: found.parts)
+    record(found.problems + facts.problems + syntaxErrors, in: inputs)
+  }
+
+  private mutating func noteOutrankedCounts(of parts: [ClusterFragment], in inputs: ModuleInputs) {
+    for part in parts where inputs.ids.contains(part.anchor.file) {
+      results[part.anchor.file]?.isRecognized = true
+      results[part.anchor.file]?.notes = [
+        "ignored this count, because the Terraform state beside it lists the machines"
+      ]
     }
-    var owners: Set<FileID> = []
-    for part in found.parts {
-      results[owner(part.anchor), default: ReadResult()].merge(ReadResult(parts: [part]))
-      owners.insert(owner(part.anchor))
+  }
+
+  /// Adds each part to the result of its file, and records the other `filesRead` as contributors.
+  private mutating func record(
+    _ parts: [ClusterFragment], in inputs: ModuleInputs, filesRead: Set<FileID>
+  ) {
+    for part in parts {
+      results[inputs.owner(of: part.anchor), default: ReadResult()].merge(ReadResult(parts: [part]))
     }
-    var problems = found.problems + facts.problems
-    let balancerFiles = Set(found.parts.flatMap(\.balancers).map(\.span.file))
-    for file in inputs
-    where balancerFiles.contains(file.id) || unparsedTextMayHaveFacts(file, of: module) {
-      problems += module.problems[file.id] ?? []
-    }
-    for problem in problems {
-      results[owner(problem.span), default: ReadResult()].problems.append(problem)
-      results[owner(problem.span)]?.isRecognized = true
-    }
+
     // One owner is enough to account for the other files, and keeps the work linear.
-    if let owner = inputs.first(where: { owners.contains($0.id) }) {
-      contributors[owner.id] = root.filesRead.subtracting(owners)
+    let owners = Set(parts.map { inputs.owner(of: $0.anchor) })
+    if let owner = inputs.files.first(where: { owners.contains($0.id) }) {
+      contributors[owner.id] = filesRead.subtracting(owners)
     }
+  }
+
+  private mutating func record(_ problems: [InputProblem], in inputs: ModuleInputs) {
+    for problem in problems {
+      let owner = inputs.owner(of: problem.span)
+      results[owner, default: ReadResult()].problems.append(problem)
+      results[owner]?.isRecognized = true
+    }
+  }
+
+  /// Returns the syntax errors of the files that have a load balancer, or that may hide a fact. The `parts`
+  /// must have been recorded.
+  private func relevantSyntaxErrors(
+    of module: TerraformModule, in inputs: ModuleInputs, besides parts: [ClusterFragment]
+  ) -> [InputProblem] {
+    let balancerFiles = Set(parts.flatMap(\.balancers).map(\.span.file))
+    return inputs.files
+      .filter { balancerFiles.contains($0.id) || unparsedTextMayHaveFacts($0, of: module) }
+      .flatMap { module.problems[$0.id] ?? [] }
   }
 
   /// Returns whether a state describes the clusters better than their configuration. The output of

@@ -38,30 +38,35 @@ package struct Snippet {
   ) -> [String] {
     let shown = marks.prefix(maxMarks).map { PlacedMark($0, files) }
     guard let primary = shown.first else { return [] }
-    let last =
-      shown.filter { $0.location == nil }.map { files.originalLine($0.lastLine, in: $0.file) }.max()
-      ?? 1
-    let gutterWidth = String(last).count
+
+    // A mark in a running cluster is shown by its object and field, without a line number.
+    let marksWithLineNumbers = shown.filter { $0.location == nil }
+    let lastLineNumbers = marksWithLineNumbers.map { files.originalLine($0.lastLine, in: $0.file) }
+    let gutterWidth = String(lastLineNumbers.max() ?? 1).count
     let snippet = Snippet(
       files: files, theme: theme, role: role, gutterWidth: gutterWidth,
-      availableWidth: width - gutterWidth - 3)
-    var lines: [String] = []
-    for block in blocks(shown) {
-      let isFirst = block.contains { $0.mark.span == primary.mark.span && $0.mark.isPrimary }
-      let place = isFirst ? primary : block[0]
-      let header = "\(snippet.gutterPadding)\(theme.paint(isFirst ? "-->" : ":::", .place)) "
-      if let location = place.location {
-        lines += [header + "\(files.path(place.file)), \(Visible.text(location.object))"]
-        lines += snippet.field(location.field, place.mark)
-      } else {
-        lines += [header + files.place(place.mark.span)] + snippet.block(block)
-      }
-    }
-    if marks.count > shown.count {
-      lines.append(
-        "\(snippet.gutterPadding)\(theme.paint("=", .place)) and \(marks.count - shown.count) more")
+      availableWidth: width - gutterWidth - " | ".count)
+
+    var lines = blocks(shown).flatMap { snippet.excerpt(of: $0, primary: primary) }
+    let omittedCount = marks.count - shown.count
+    if omittedCount > 0 {
+      lines.append("\(snippet.gutterPadding)\(theme.paint("=", .place)) and \(omittedCount) more")
     }
     return lines
+  }
+
+  /// Returns the header and the lines of a block. The header has `-->` and the primary mark's location if
+  /// the block contains that mark, and otherwise `:::` and the location of its first mark.
+  private func excerpt(of marks: [PlacedMark], primary: PlacedMark) -> [String] {
+    let hasPrimary = marks.contains { $0.mark.isPrimary && $0.mark.span == primary.mark.span }
+    let place = hasPrimary ? primary : marks[0]
+    let arrow = "\(gutterPadding)\(theme.paint(hasPrimary ? "-->" : ":::", .place)) "
+
+    guard let location = place.location else {
+      return [arrow + files.place(place.mark.span)] + block(marks)
+    }
+    let header = arrow + "\(files.path(place.file)), \(Visible.text(location.object))"
+    return [header] + field(location.field, place.mark)
   }
 
   /// Groups marks into blocks: the primary's first, then by file in order of mention, then by line.

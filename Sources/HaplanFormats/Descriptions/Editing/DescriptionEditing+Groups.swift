@@ -36,62 +36,89 @@ extension DescriptionEditing {
       && domain(of: step.machine)?.names.first != step.change.destination && group(of: step) != nil
   }
 
+  /// The group that a new machine goes into. Machines with the same destination share one edit.
+  private struct Destination: Hashable {
+    let domain: String?
+    /// The index of the list or mapping that holds the groups.
+    let container: Int?
+    /// The role of the machines if the group holds only one, as a pool does. A site has a key for each role.
+    let onlyRole: String?
+  }
+
   /// Returns the edits that add machines to the group of their failure domain, creating it if necessary.
   func newGroupEdits(_ steps: [Step]) -> [TextEdit]? {
-    // A pool has one role, whereas a site has a key for each.
-    func identity(_ step: Step) -> [String?] {
-      let model = group(of: step)?.child
-      let isPool = model?.value.entries.contains { KeyTerms($0.key.text)?.has(.role) == true }
-      let isFlat = group(of: step)?.keys.isEmpty
-      return [
-        step.change.destination, model.map { String($0.parent.index) },
-        isPool == true || isFlat == true ? step.role.noun : nil,
-      ]
-    }
-    return steps.map(identity).uniqued.map { key in
-      newGroupEdits(steps.filter { identity($0) == key }, isExclusive: key[2] != nil)
+    steps.map(destination).uniqued.map { target in
+      edits(
+        adding: steps.filter { destination(of: $0) == target }, toPool: target.onlyRole != nil)
     }.allJoined
   }
 
-  private func newGroupEdits(_ steps: [Step], isExclusive: Bool) -> [TextEdit]? {
-    guard let model = group(of: steps[0]), let name = steps[0].change.destination,
-      let last = peers(of: model).last
-    else { return nil }
-    let existing = model.child.parent.writtenChildren.first { child in
-      (model.domainKey.map { child.value[$0] } ?? child.key)?.text == name
+  private func destination(of step: Step) -> Destination {
+    let model = group(of: step)
+    let statesRole = model?.child.value.entries.contains {
+      KeyTerms($0.key.text)?.has(.role) == true
     }
-    let lastEntry = isExclusive ? nil : existing?.value.writtenChildren.last
+    let holdsOneRole = statesRole == true || model?.keys.isEmpty == true
+    return Destination(
+      domain: step.change.destination, container: model.map { Int($0.child.parent.index) },
+      onlyRole: holdsOneRole ? step.role.noun : nil)
+  }
+
+  /// Returns the edits for machines with one destination. They join the site of their failure domain if there
+  /// is one, and otherwise get a new group that imitates the group of the first machine.
+  private func edits(adding steps: [Step], toPool isPool: Bool) -> [TextEdit]? {
+    guard let firstStep = steps.first, let model = group(of: firstStep),
+      let domainName = firstStep.change.destination, let lastPeer = peers(of: model).last
+    else { return nil }
+
+    // An existing pool in that failure domain has another role, so it cannot take the machines.
+    let site = isPool ? nil : groupBeside(model, inDomain: domainName)
+    let lastSiteEntry = site?.value.writtenChildren.last
     var editing = self
-    editing.text.isFlowOnly =
-      existing != nil && !isExclusive && lastEntry?.parent.style != model.child.value.style
+    editing.text.isFlowOnly = site != nil && lastSiteEntry?.parent.style != model.child.value.style
+
     var entries: [NewChild] = []
     for keys in steps.compactMap({ group(of: $0)?.keys }).uniqued {
-      let own = steps.filter { group(of: $0)?.keys == keys }
-      let machines = editing.machines(own)
-      guard let path = group(of: own[0])?.path, let first = path.first else {
-        return editing.text.addition(
-          ofSiblings: [NewChild(key: name, value: machines, model: model.child)], after: last)
+      let stepsOfRole = steps.filter { group(of: $0)?.keys == keys }
+      let machines = editing.machines(stepsOfRole)
+      guard let path = stepsOfRole.first.flatMap(group)?.path, let outermost = path.first else {
+        // The machines are the group's own value, as in `zone-a: [m1, m2]`.
+        let added = NewChild(key: domainName, value: machines, model: model.child)
+        return editing.text.addition(ofSiblings: [added], after: lastPeer)
       }
-      let value = path.dropFirst().reversed().reduce(machines) { value, entry in
+
+      let nestedMachines = path.dropFirst().reversed().reduce(machines) { value, entry in
         let child = NewChild(key: entry.key?.text, value: value, model: entry)
         return editing.text.collection([child], like: entry.parent)
       }
-      entries.append(NewChild(key: first.key?.text, value: value, model: first))
+      entries.append(NewChild(key: outermost.key?.text, value: nestedMachines, model: outermost))
     }
-    if let lastEntry { return editing.text.addition(ofSiblings: entries, after: lastEntry) }
-    if let existing, !isExclusive {
-      return text.addition(of: entries.map { ($0.key ?? "", $0.value) }, to: existing.value)
+
+    if let lastSiteEntry { return editing.text.addition(ofSiblings: entries, after: lastSiteEntry) }
+    if let emptySite = site {
+      return text.addition(of: entries.map { ($0.key ?? "", $0.value) }, to: emptySite.value)
     }
-    // A pool in a mapping needs a key of its own.
-    let key = model.child.key.map {
-      model.domainKey == nil
-        ? name
-        : Self.poolName(
-          $0.text, movedFrom: domain(of: steps[0].machine)?.names.first ?? "", to: name)
+
+    let added = NewChild(
+      key: keyOfNewGroup(like: model, for: firstStep, inDomain: domainName),
+      value: editing.newGroup(like: model, with: entries, firstStep, isPool: isPool),
+      model: model.child)
+    return editing.text.addition(ofSiblings: [added], after: lastPeer)
+  }
+
+  private func groupBeside(_ model: Group, inDomain name: String) -> WrittenChild? {
+    model.child.parent.writtenChildren.first { child in
+      (model.domainKey.map { child.value[$0] } ?? child.key)?.text == name
     }
-    let value = editing.newGroup(like: model, with: entries, steps[0], isPool: isExclusive)
-    return editing.text.addition(
-      ofSiblings: [NewChild(key: key, value: value, model: model.child)], after: last)
+  }
+
+  /// Returns the key of a new group, or `nil` if the groups are the items of a list.
+  private func keyOfNewGroup(like model: Group, for step: Step, inDomain name: String) -> String? {
+    guard let modelKey = model.child.key?.text else { return nil }
+
+    let isKeyedByDomain = model.domainKey == nil
+    if isKeyedByDomain { return name }
+    return Self.poolName(modelKey, movedFrom: domain(of: step.machine)?.names.first ?? "", to: name)
   }
 
   /// Returns the groups beside one, including itself, without the pools that have another role.

@@ -78,16 +78,18 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     guard var violation = elector.violation([.lease, .renewDeadline], message) else { return nil }
     violation.failingInvocations = [elector.invocation]
 
-    // If the user set only the lease duration, and to the same value on all replicas, the first fix
-    // keeps it and adds shorter timings. The other fix may change either duration.
-    let fault = LeaseFault.leaseWithinRenewDeadline(stated: elector.statedDurations)
-    violation.fixes = elector.fixes(for: fault, safety: .safe)
+    violation.fixes = fixes(for: elector)
     violation.help =
       violation.fix?.title
       ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
-
-    // If the other replicas agree on their durations, copying those replaces both fixes.
-    violation.setFix(by: elector.fixCopyingReplicas)
     return violation
+  }
+
+  /// Returns the fixes, best first. The durations that all other replicas use win over new ones.
+  private func fixes(for elector: ElectingComponent) -> [Fix] {
+    if let copy = elector.fixCopyingReplicas { return [copy] }
+
+    let fault = LeaseFault.leaseWithinRenewDeadline(stated: elector.statedDurations)
+    return elector.fixes(for: fault, safety: .safe)
   }
 }

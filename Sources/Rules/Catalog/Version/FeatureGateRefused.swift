@@ -130,66 +130,88 @@ struct FeatureGateRefused: Rule {
     }
   }
 
-  /// The text that follows the component's name, and the help if removing the gate is not the fix.
-  private typealias Fault = (text: String, help: String?, isCertain: Bool)
+  private struct Fault {
+    /// The text that follows the component's name.
+    let text: String
+    /// The help, if removing the gate is not the fix.
+    var help: String?
+    /// Whether the component rejects the gate for sure, rather than only in some of its possible releases.
+    var isCertain = true
+  }
 
   private func prefixFault(_ gate: Gate, among all: [Gate], _ release: Release?) -> Fault? {
     guard !gate.component.isEmpty else { return nil }
     let help = "remove the `\(gate.component):` prefix"
     if gate.component != "kube" {
       let text = "will not start: feature gate \(gate.name) has the unknown prefix"
-      return ("\(text) `\(gate.component):`", help, true)
+      return Fault(text: "\(text) `\(gate.component):`", help: help)
     }
     if let release, release < Self.firstReleaseWithPrefixes {
-      return (
-        "will not start: the `kube:` prefix requires \(Self.firstReleaseWithPrefixes)", help, true
-      )
+      return Fault(
+        text: "will not start: the `kube:` prefix requires \(Self.firstReleaseWithPrefixes)",
+        help: help)
     }
     guard all.contains(where: { $0.component.isEmpty && !$0.name.isEmpty }) else { return nil }
-    return ("will not start: only some feature gates have the `kube:` prefix", help, true)
+    return Fault(
+      text: "will not start: only some feature gates have the `kube:` prefix", help: help)
   }
 
-  /// The binary's `release` decides which gates exist, and the `emulatedRelease` one which are locked.
+  /// Returns the reason why a component rejects a gate, if it does. The binary's `release` decides which
+  /// gates exist, and the `emulatedRelease` which are locked.
   private func fault(_ gate: Gate, _ release: Release?, lockedAsIn emulatedRelease: Release?)
     -> Fault?
   {
-    let (name, value) = (gate.name, gate.value)
-    guard !name.isEmpty else { return nil }
-    if GoBool.parse(String(value)) == nil {
-      let isLong = value.hasSubstring("=")
-      return (
-        "will not start: feature gate \(name) must be true or false, not `\(value)`",
-        isLong ? "separate feature gates with commas" : "use \(name)=true or \(name)=false", true
-      )
+    guard !gate.name.isEmpty else { return nil }
+    guard GoBool.parse(String(gate.value)) != nil else { return faultOfInvalidValue(gate) }
+    guard let lifetime = GateTable.known[gate.name] else {
+      return faultOfUnknownName(gate, release)
     }
-    guard let lifetime = GateTable.known[name] else {
-      let guess = Spelling.meant(by: String(name), among: GateTable.known.keys)
-      // The table lacks some gates of older releases, and all that newer releases add.
-      let isNewer = release.map { $0 > FlagTable.newest(of: .apiServer) } ?? false
-      let isCovered = !isNewer && release.map { $0 >= GateTable.oldest } ?? false
-      guard isCovered || guess != nil else { return nil }
-      let help = guess.map { "did you mean \($0)?" }
-      return ("will not start: unknown feature gate \(name)", help, release != nil && !isNewer)
-    }
+
+    let removal = "will not start: feature gate \(gate.name) was removed"
     guard let release else {
-      return lifetime.gone.map {
-        ("\($0) and later will not start: feature gate \(name) was removed", nil, false)
+      return lifetime.gone.map { firstWithout in
+        Fault(text: "\(firstWithout) and later \(removal)", isCertain: false)
       }
     }
+
     switch lifetime.state(in: release) {
-    case .gone:
-      return ("will not start: feature gate \(name) was removed", nil, true)
+    case .gone: return Fault(text: removal)
     case .notYet:
-      return ("will not start: feature gate \(name) requires a later version", nil, true)
-    case .known:
-      guard let emulatedRelease, let only = GateTable.lockedValues[name],
-        only.lifetime.state(in: emulatedRelease) == .known,
-        GoBool.parse(String(value)) != GoBool.parse(String(only.value))
-      else { return nil }
-      return (
-        "will not start: feature gate \(name) is locked to \(only.value) but set to \(value)", nil,
-        true
-      )
+      return Fault(text: "will not start: feature gate \(gate.name) requires a later version")
+    case .known: return emulatedRelease.flatMap { faultOfLockedValue(gate, in: $0) }
     }
+  }
+
+  private func faultOfInvalidValue(_ gate: Gate) -> Fault {
+    let hasSecondGate = gate.value.hasSubstring("=")
+    return Fault(
+      text: "will not start: feature gate \(gate.name) must be true or false, not `\(gate.value)`",
+      help: hasSecondGate
+        ? "separate feature gates with commas" : "use \(gate.name)=true or \(gate.name)=false")
+  }
+
+  /// The table lacks some gates of older releases, and all that newer releases add. For those releases, only a
+  /// likely misspelling is reported.
+  private func faultOfUnknownName(_ gate: Gate, _ release: Release?) -> Fault? {
+    let isNewerThanTable = release.map { $0 > FlagTable.newest(of: .apiServer) } ?? false
+    let isTableComplete = !isNewerThanTable && release.map { $0 >= GateTable.oldest } ?? false
+    let intendedName = Spelling.meant(by: String(gate.name), among: GateTable.known.keys)
+    guard isTableComplete || intendedName != nil else { return nil }
+
+    return Fault(
+      text: "will not start: unknown feature gate \(gate.name)",
+      help: intendedName.map { "did you mean \($0)?" },
+      isCertain: release != nil && !isNewerThanTable)
+  }
+
+  private func faultOfLockedValue(_ gate: Gate, in release: Release) -> Fault? {
+    guard let lock = GateTable.lockedValues[gate.name], lock.lifetime.state(in: release) == .known,
+      GoBool.parse(String(gate.value)) != GoBool.parse(String(lock.value))
+    else { return nil }
+
+    return Fault(
+      text:
+        "will not start: feature gate \(gate.name) is locked to \(lock.value) but set to \(gate.value)"
+    )
   }
 }
