@@ -30,13 +30,29 @@ import Testing
     }
   }
 
+  @Test func `the specs include a cluster with a recommended edit`() throws {
+    let files = try TemporaryDirectory(files: ["new.yaml": try #require(Self.specs.first)])
+
+    let report = try files.haplan("check -o json new.yaml").json()
+    #expect(report["fixCommand"] as? String == "haplan improve --write new.yaml")
+  }
+
   @Test(arguments: specs.sliced)
   func `diff passes the recommended edit`(_ spec: String) throws {
     let files = try TemporaryDirectory(files: ["old.yaml": spec, "new.yaml": spec])
-    let recommended = try files.haplan("check -o json new.yaml").json()["fixCommand"] as? String
-    try files.haplan(
-      recommended.map { String($0.dropFirst("haplan ".count)) }
-        ?? "check --fix --unsafe-fixes new.yaml")
+    let report = try files.haplan("check -o json new.yaml").json()
+    let findings = try #require(report["findings"] as? [[String: Any]])
+
+    // A sound cluster needs no advice, and the fix for a note is not recommended.
+    if findings.isEmpty { return }
+    let recommended = report["fixCommand"] as? String
+    let hasOnlyNotes = findings.allSatisfy { $0["severity"] as? String == "note" }
+    #expect(recommended != nil || hasOnlyNotes)
+
+    let command = recommended ?? "haplan check --fix --unsafe-fixes new.yaml"
+    let edit = try files.haplan(String(command.dropFirst("haplan ".count)))
+    #expect(edit.status == 0, "\(command)\n\(edit.stdout)\(edit.stderr)")
+    #expect(try files.read("new.yaml") != spec, "\(command) edited nothing")
 
     // The user confirms the values that the edit made up.
     let edited = try files.read("new.yaml").replacing(/\s+# (replace|confirm): .*/, with: "")
