@@ -124,6 +124,15 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   /// makes the cluster count as down.
   package var isGuess: Bool { [.similarPath, .onlyCluster, .onlyLoadBalancer].contains(self) }
 
+  /// Whether a file that the rule sets aside may still decide what is deployed, so that `diff` cannot call a change
+  /// in it harmless.
+  package var setsAsideRealConfig: Bool {
+    let isCopyOrSample = [.backup, .example, .documentation, .repeatedPage, .testData, .throwaway]
+      .contains(self)
+    let isUnrelated = [.unrelatedEtcd, .unrelatedVIP, .unrecognized, .kubelet].contains(self)
+    return !isLossless && !isCopyOrSample && !isUnrelated
+  }
+
   /// Whether the file's content is still checked through another file, so that no notice is needed.
   package var isLossless: Bool { [.included, .symlink, .kustomizeBase].contains(self) }
 }

@@ -21,6 +21,14 @@ extension Document {
   /// Whether the document is a list of nodes in a shell variable.
   var isScriptList: Bool { part.isLive && PathClassifier.isShellSource(path) }
 
+  /// Whether the document is output of a running cluster, such as a node list, a member list or a process list.
+  package var isObservation: Bool {
+    let isOutput =
+      part.isLive || part.format.has(.showsRunningCluster)
+      || part.flagSets.contains(where: \.isRunning)
+    return isOutput && !isScriptList
+  }
+
   /// Whether the document configures load balancers and nothing else.
   var isLoadBalancerOnly: Bool {
     !part.isWhole && !(part.balancers.isEmpty && part.stated.etcdProxies.isEmpty)

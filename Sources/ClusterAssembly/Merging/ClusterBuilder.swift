@@ -359,6 +359,7 @@ extension StatedFacts {
     marks += other.marks
     uncheckedTemplates += other.uncheckedTemplates
     uncheckedGroups += other.uncheckedGroups
+    overlappingGroups += other.overlappingGroups
     kubeadmTemplateWithoutEndpoint =
       kubeadmTemplateWithoutEndpoint ?? other.kubeadmTemplateWithoutEndpoint
   }

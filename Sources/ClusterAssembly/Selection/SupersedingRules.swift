@@ -26,13 +26,16 @@ enum SupersedingRules {
     }
   }
 
-  /// One marker per cluster name is enough.
+  /// One marker per cluster name is enough, except that each Terraform root keeps its own.
   private static func repeatedMarkers(_ documents: [Document]) -> [Supersession] {
-    var firsts: [String?: Int] = [:]
+    var keptByName: [String?: [Int]] = [:]
     return documents.indices.filter { documents[$0].isMarker }.compactMap { index in
       let name = documents[index].part.name?.value
-      guard let first = firsts[name] else {
-        firsts[name] = index
+      let first = keptByName[name]?.first {
+        !documents[$0].isOtherTerraformRoot(than: documents[index])
+      }
+      guard let first else {
+        keptByName[name, default: []].append(index)
         return nil
       }
       return Supersession(document: index, replacements: [first], rule: .marker)
@@ -207,8 +210,24 @@ enum SupersedingRules {
     return weak.compactMap { index in
       let related = neighborhood.relatedIndices(
         to: [documents[index]], in: documents[index].directory)
-      guard !related.isEmpty else { return nil }
-      return Supersession(document: index, replacements: related.map { better[$0] }, rule: rule)
+      let replacements = related.map { better[$0] }.filter {
+        !documents[$0].isOtherTerraformRoot(than: documents[index])
+      }
+      guard !replacements.isEmpty else { return nil }
+      return Supersession(document: index, replacements: replacements, rule: rule)
     }
+  }
+}
+
+extension Document {
+  /// Returns whether both are Terraform config in different directories. Each root creates machines of its own,
+  /// so one says nothing about the other's. A saved plan or state can lie anywhere.
+  fileprivate func isOtherTerraformRoot(than other: Document) -> Bool {
+    isTerraformConfig && other.isTerraformConfig && directory != other.directory
+  }
+
+  private var isTerraformConfig: Bool {
+    part.format == .terraform
+      && [".tf", ".tofu", ".tfvars", ".tf.json", ".tfvars.json"].contains(where: path.hasSuffix)
   }
 }

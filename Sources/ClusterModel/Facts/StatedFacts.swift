@@ -144,6 +144,8 @@ public struct StatedFacts: Sendable {
   public var uncheckedTemplates: [UncheckedTemplate] = []
   /// The groups of the cluster's inventory that may be the control plane of another cluster.
   public var uncheckedGroups: [UncheckedGroup] = []
+  /// The groups that have some of the control-plane nodes and further hosts, and so may be the real control plane.
+  public var overlappingGroups: [UncheckedGroup] = []
   /// The kubeadm template of an Ansible repository in which nothing sets `controlPlaneEndpoint`.
   public var kubeadmTemplateWithoutEndpoint: Span?
   /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.

@@ -215,10 +215,7 @@ extension InputGatherer {
       if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
         list.unreadableInScan.append((path, reason))
       }
-      let isCode =
-        name == "Vagrantfile"
-        ? !UnsupportedConfig.isInstallingVagrantfile(named: name, bytes)
-        : SourceCodeDetector.isSourceCode(name, bytes)
+      let isCode = name != "Vagrantfile" && SourceCodeDetector.isSourceCode(name, bytes)
       if isBinary ? TextEncoding.utf8(bytes) == nil : isCode {
         return
       }

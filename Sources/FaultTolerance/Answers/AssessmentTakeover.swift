@@ -34,14 +34,6 @@ extension Assessment {
       needsTenths: needsTenths(forTakeover: latest))
   }
 
-  /// Returns the takeover time without the wait for a dead etcd member. `diff` ranks revisions by it, because
-  /// a complete --etcd-servers list is worth that wait.
-  package func takeoverWithOneListedMember(of component: Component) -> FailoverTime {
-    var waits = failover.waits(of: component)
-    waits.includesDeadMember = false
-    return takeover(of: component, after: waits)
-  }
-
   /// Returns whether only an unknown timing of etcd keeps the takeover time unknown.
   package func lacksOnlyEtcdTimings(forTakeoverOf component: Component) -> Bool {
     failover.hasUnknownWait && takeover(of: component, after: TakeoverWaits()) != .unknown

@@ -78,7 +78,7 @@ extension Assessment {
 extension Cluster {
   // MARK: Load balancers
 
-  fileprivate var hasSharedBalancer: Bool { balancers.contains { $0.kind != .nodeLocal } }
+  var hasSharedBalancer: Bool { balancers.contains { $0.kind != .nodeLocal } }
 
   /// The cluster with an endpoint that is assumed to reach every API server.
   fileprivate var withoutBalancers: Cluster {

@@ -75,9 +75,7 @@ package struct FailoverModel {
     let sharedFailure = cluster.failureSharedWithEtcd
 
     // One failure may take down etcd's leader together with the component's.
-    if sharedFailure != .none {
-      waits.etcdElection = elections?.map(\.latestSeconds).max() ?? 0
-    }
+    if sharedFailure != .none { waits.etcdElection = electionSeconds }
 
     // The standby's API server keeps sending requests to that member if it lists it. This wait
     // counts only if the input states the shared failure.
@@ -88,6 +86,9 @@ package struct FailoverModel {
     }
     return waits
   }
+
+  /// The longest time for which etcd has no leader; zero if that is unknown.
+  var electionSeconds: Double { elections?.map(\.latestSeconds).max() ?? 0 }
 
   /// Whether a standby may wait for an etcd election of unknown length.
   var hasUnknownWait: Bool { elections == nil && cluster.failureSharedWithEtcd != .none }

@@ -17,7 +17,7 @@ package enum UnsupportedConfig {
   ]
 
   /// Returns whether a file is a Vagrantfile with an inline script that installs Kubernetes.
-  package static func isInstallingVagrantfile(named name: String, _ bytes: [UInt8]) -> Bool {
+  private static func isInstallingVagrantfile(named name: String, _ bytes: [UInt8]) -> Bool {
     name == "Vagrantfile" && installers.contains { ByteSearch.contains($0, in: bytes) }
   }
 

@@ -16,6 +16,8 @@ package struct ReadResult: Sendable {
     case mergedInventory
     /// The k3s or RKE2 config only joins a server, as an agent's does.
     case possibleAgent
+    /// The file has only a part of a machine config, as a Talos patch does, and is not known to be for a worker.
+    case partialConfig
   }
 
   /// One fragment for each cluster or machine that the file describes.

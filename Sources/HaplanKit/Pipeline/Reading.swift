@@ -11,6 +11,8 @@ internal import SystemCalls
 package struct Reading: Sendable {
   /// The options that the inputs were read with.
   package let options: Options
+  /// The inputs, so that they can be read again with some left out.
+  let list: InputList
   /// The files, indexed by `FileID`.
   package let files: [SourceFile]
   package let namedFiles: Set<FileID>
@@ -203,7 +205,8 @@ extension Reading {
     notices += outcomes.hints(besides: started.models)
 
     return Reading(
-      options: options, files: policy.files, namedFiles: list.namedFiles, freshness: list.freshness,
+      options: options, list: list, files: policy.files, namedFiles: list.namedFiles,
+      freshness: list.freshness,
       sources: list.sources, describedClusters: started.models.clusters,
       incompleteClusters: started.models.incompleteClusters, silentRules: started.silentRules,
       templates: templates, outcomes: outcomes, inputProblems: problems, notices: notices,

@@ -95,7 +95,7 @@ extension LooseTalosPatch {
           + TalosDocument.componentKinds)
   }
 
-  fileprivate var isForWorkers: Bool {
+  var isForWorkers: Bool {
     documents.contains { $0["machine"]?["type"]?.text == "worker" }
       || isNamed(after: RoleWords.worker) && !isForControlPlane
   }

@@ -33,6 +33,9 @@ package enum TalosFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = readDocuments(of: input)
+    if result.isRecognized, result.parts.isEmpty, !LooseTalosPatch(input.file).isForWorkers {
+      result.skipCause = .partialConfig
+    }
     // A config that is passed by name is the one that the user means to check.
     if let first = result.parts.indices.first, !input.isNamed,
       !result.parts[first].isWhole

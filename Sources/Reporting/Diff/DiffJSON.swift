@@ -37,6 +37,14 @@ package enum DiffJSON {
           $0.key("after", Summary.form, "The new summary.") { $0.after }
         }
       ) { $0 }
+      $0.key(
+        "guarded", .boolean,
+        "Whether a file gives the cluster's nodes, so that a cut would be seen."
+      ) {
+        $0.blindSpot == nil
+      }
+      $0.optional("toGuard", .text, "The step that would guard the cluster.") { $0.blindSpot?.next }
+      $0.key("files", .texts, "The files whose changes cause the worse figures.") { $0.files }
       $0.key("reasons", .texts, "The reasons that new suppressions give.") { $0.reasons }
       $0.key("notices", .texts, "Remarks on the change that do not make it fail.") { $0.notices }
       $0.key("facts", .list(of: fact), "The metrics that changed.") { $0.facts }
@@ -66,6 +74,12 @@ package enum DiffJSON {
       $0.key("before", .text, "The old value.") { $0.before.text }
       $0.key("after", .text, "The new value.") { $0.after.text }
       $0.key("change", .word, "Whether the new value is better or worse.") { $0.direction }
+      $0.optional("causes", .texts, "The settings and waits that moved a time.") {
+        $0.causes.isEmpty ? nil : $0.causes
+      }
+      $0.optional("omits", .texts, "The things that both values leave out.") {
+        $0.omissions.isEmpty ? nil : $0.omissions
+      }
       $0.key("accepted", .boolean, "Whether a suppression accepts this regression.") {
         $0.isAccepted
       }
@@ -77,6 +91,7 @@ package enum DiffJSON {
       $0.key("rule", .text, "The rule name.") { $0.rule }
       $0.key("severity", .word, "The severity.") { $0.severity }
       $0.key("message", .text, "The message.") { $0.message }
+      $0.optional("remedy", .text, "The fix or help for an error or a warning.") { $0.remedy?.text }
       $0.key("place", .text, "The location, as path:line:column.") { $0.place }
     }
   }

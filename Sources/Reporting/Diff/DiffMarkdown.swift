@@ -7,12 +7,20 @@ package enum DiffMarkdown {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport) -> [UInt8] {
     var lines = ["## haplan: \(Markdown.escaped(report.summary))"]
-    for entry in report.entries where entry.isShown { lines += [""] + block(entry) }
+    for entry in report.entries {
+      if entry.isShown { lines += [""] + block(entry) }
+      if let blindSpot = entry.blindSpot { lines += [""] + block(blindSpot, of: entry.name) }
+    }
     for help in report.help {
       lines += ["", help.sentence(escapingName: Markdown.escaped)]
       if !help.lines.isEmpty { lines += [""] + help.lines.map { "    " + Visible.text($0) } }
     }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
+  }
+
+  private static func block(_ blindSpot: DiffReport.BlindSpot, of name: String) -> [String] {
+    ["### \(Markdown.escaped(name)): \(DiffReport.BlindSpot.headline)", ""]
+      + blindSpot.lines.map { "- **\($0.label):** \(Markdown.prose($0.text))" }
   }
 
   private static func block(_ entry: DiffReport.Entry) -> [String] {
@@ -35,12 +43,16 @@ package enum DiffMarkdown {
           }
         return
           "| \(escaped(fact.title)) | \(escaped(fact.before.spoken)) | \(escaped(fact.after.spoken)) | "
-          + "\(word) |"
+          + "\(word)\(escaped(fact.remark)) |"
       }
       lines.append("")
     }
+    if !entry.files.isEmpty {
+      lines += ["In \(escaped(Words.truncated(entry.files, after: 5))).", ""]
+    }
     lines +=
-      list("New findings", entry.newFindings) + list("New, suppressed findings", entry.suppressed)
+      list("New findings", entry.newFindings, showsRemedies: true)
+      + list("New, suppressed findings", entry.suppressed)
     lines += entry.reasons.flatMap { ["Reason given: \(escaped($0))", ""] }
     lines += list("Findings that a larger fault used to hide", entry.revealed)
     lines += list("Resolved findings", entry.gone)
@@ -49,13 +61,20 @@ package enum DiffMarkdown {
     return lines
   }
 
-  private static func list(_ title: String, _ notices: [DiffReport.LocatedFinding]) -> [String] {
-    let escaped = Markdown.escaped
-    guard !notices.isEmpty else { return [] }
-    return ["\(title):", ""]
-      + notices.map { finding in
-        "- \(finding.severity.rawValue) \(finding.rule), \(escaped(finding.place)): "
-          + Markdown.prose(finding.message) + finding.remark
-      } + [""]
+  private static func list(
+    _ title: String, _ findings: [DiffReport.LocatedFinding], showsRemedies: Bool = false
+  )
+    -> [String]
+  {
+    guard !findings.isEmpty else { return [] }
+
+    let items = findings.flatMap { finding in
+      let item =
+        "- \(finding.severity.rawValue) \(finding.rule), \(Markdown.escaped(finding.place)): "
+        + Markdown.prose(finding.message) + finding.remark
+      guard showsRemedies, let remedy = finding.remedy else { return [item] }
+      return [item, "  - \(remedy.label.capitalizedFirst): \(Markdown.prose(remedy.text))"]
+    }
+    return ["\(title):", ""] + items + [""]
   }
 }

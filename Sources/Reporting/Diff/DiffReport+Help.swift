@@ -75,6 +75,6 @@ extension DiffReport.Entry {
     // A file that is gone or superseded cannot hold the comment.
     let isRemoval = change == .removed || facts.contains { $0.metric == .nodesFound }
     return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
-      + (isRemoval ? ".haplan.yaml." : "the cluster's config.")
+      + "\((isRemoval ? nil : fileForComment) ?? ".haplan.yaml")."
   }
 }

@@ -1,3 +1,5 @@
+package import ClusterModel
+internal import Rendering
 package import Rules
 
 extension DiffReport {
@@ -9,6 +11,8 @@ extension DiffReport {
     package var isWorsened = false
     /// The comment or baseline entry from before the change that hides the finding from `check`.
     package var oldSuppression: SuppressedFinding?
+    /// The change of profile, if the finding would be milder or absent without it.
+    package var stricterProfile: (old: Profile, new: Profile)?
 
     package init(_ finding: Finding, place: String) {
       self.finding = finding
@@ -24,10 +28,24 @@ extension DiffReport {
 
     /// The words that follow the message.
     var remark: String {
-      oldSuppression.map {
+      let hidden = oldSuppression.map {
         " (hidden by an earlier \($0.isInSource ? "suppression" : "baseline entry"))"
       }
-        ?? ""
+      let profile = stricterProfile.map {
+        " (reported because the profile changes from \($0.old.rawValue) to \($0.new.rawValue))"
+      }
+      return (hidden ?? "") + (profile ?? "")
+    }
+
+    /// The fix of a finding that fails the run, or else its help.
+    var remedy: LabeledLine? {
+      guard severity >= .warning else { return nil }
+
+      let finding = finding.withOneRemedy
+      guard let fix = finding.fixes.first else {
+        return finding.help.map { LabeledLine(label: "help", text: $0) }
+      }
+      return LabeledLine(label: fix.safety == .suggestion ? "help" : "fix", text: fix.title)
     }
   }
 }

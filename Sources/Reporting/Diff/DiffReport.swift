@@ -19,7 +19,7 @@ package struct DiffReport {
   /// A property of a cluster that can change.
   package enum Metric: Sendable, Hashable {
     case voters, etcdTolerates, missing, status, tolerance, singlePointsOfFailure
-    case downtimeMinutesPerYear, nodesFound, membersFound, domains, memberZone
+    case downtimeMinutesPerYear, nodesFound, membersFound, membersReplaced, domains, memberZone
     case balancersFound, cluster, profile, requirement, unreadKey, rules
     /// The worst case of a failover.
     case latestSeconds(Timing)
@@ -76,6 +76,17 @@ package struct DiffReport {
     package var direction: Direction
     /// Whether the fact is worse, and a suppression that the change adds accepts that.
     package var isAccepted = false
+    /// The settings and waits that moved a time.
+    package var causes: [String] = []
+    /// The things that both values leave out, as noun phrases.
+    package var omissions: [String] = []
+
+    /// The causes and omissions in parentheses after a space, or nothing.
+    var remark: String {
+      let omitted = omissions.isEmpty ? [] : ["without \(Words.listed(omissions))"]
+      let parts = (causes.isEmpty ? [] : [causes.joined(separator: ", ")]) + omitted
+      return parts.isEmpty ? "" : " (\(parts.joined(separator: "; ")))"
+    }
 
     /// Whether the fact makes `diff` fail.
     package var isRegression: Bool { direction == .worse && !isAccepted }
@@ -157,6 +168,12 @@ package struct DiffReport {
     package var revealed: [LocatedFinding] = []
     /// Remarks on the change that do not make it fail, each as a clause.
     package var notices: [String] = []
+    /// The files whose changes cause the worse figures, relative to the sides.
+    package var files: [String] = []
+    /// The file that can hold a comment about the cluster, if there is one besides `.haplan.yaml`.
+    package var fileForComment: String?
+    /// The limits of the comparison, if the cluster is not guarded.
+    package var blindSpot: BlindSpot?
     /// The way to accept the new errors and warnings; `nil` if there are none.
     package var acceptance: Acceptance?
     /// Whether a regression would remain after that, because no finding explains it.
@@ -223,12 +240,13 @@ package struct DiffReport {
     /// The facts for display, with identical changes to several services merged.
     var mergedFacts: [Fact] {
       struct Key: Hashable {
-        let subject, before, after: String
+        let subject, before, after, remark: String
         let isAccepted: Bool
       }
       func key(_ fact: Fact) -> Key {
         Key(
           subject: fact.subject ?? fact.title, before: fact.before.text, after: fact.after.text,
+          remark: fact.remark,
           isAccepted: fact.isAccepted)
       }
       // A service that is down has no figures, which its status already says.
@@ -310,44 +328,6 @@ package struct DiffReport {
 
   /// The result of the run, which decides its last line and its exit status.
   package enum Outcome { case passed, failed, incomplete }
-
-  /// `1 cluster changed, 2 unchanged, no regressions`.
-  var summary: String {
-    guard unreadable.isEmpty else {
-      return "could not compare \(Words.few(unreadable)), because of an input problem"
-    }
-    guard uncompared.isEmpty else {
-      let files = "not compared: \(Words.truncated(uncompared, after: 5))"
-      return entries.contains { $0.isCounted } ? "\(totals); \(files)" : files
-    }
-    return totals
-  }
-
-  private var totals: String {
-    guard !entries.isEmpty else { return "nothing to compare" }
-    let clusters = entries.filter { $0.isCluster && $0.isCounted }
-    let (failing, silent) = (clusters.count(where: \.isWorse), clusters.count(where: \.isUnchanged))
-    func count(_ failure: Failure) -> Int { clusters.count { $0.failure == failure } }
-    let counts = [
-      (count(.worseFigure), "got worse"), (count(.newFinding), "with a new finding"),
-      (count(.unreplacedValue), "with an unreplaced value"),
-      (clusters.count - failing - silent, "changed"), (silent, "unchanged"),
-    ]
-    var parts = counts.filter { $0.0 > 0 }.enumerated().map { index, part in
-      "\(index == 0 ? Words.counted(part.0, "cluster") : String(part.0)) \(part.1)"
-    }
-    if clusters.isEmpty, entries.contains(where: \.isCluster) {
-      parts.append("no cluster to compare")
-    }
-    let others = entries.filter { !$0.isCluster || !$0.isCounted }.flatMap(\.newFindings).count
-    if others > 0 { parts.append(Words.counted(others, "new finding") + " outside the clusters") }
-    let isAccepted = entries.contains {
-      !$0.suppressed.isEmpty || $0.facts.contains(where: \.isAccepted)
-    }
-    let verdict = isAccepted ? "all regressions accepted" : "no regressions"
-    return (parts + (isWorse || entries.allSatisfy(\.isUnchanged) ? [] : [verdict])).joined(
-      separator: ", ")
-  }
 }
 
 extension Summary {

@@ -1,13 +1,18 @@
+internal import FaultTolerance
 package import Rendering
 internal import Rules
+internal import Syntax
 
 /// Renders a diff report for a terminal.
 package enum DiffText {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport, on terminal: Terminal) -> [UInt8] {
     var lines: [String] = []
-    for entry in report.entries where entry.isShown {
-      lines += block(entry, terminal) + [""]
+    for entry in report.entries {
+      if entry.isShown { lines += block(entry, terminal) + [""] }
+      if let blindSpot = entry.blindSpot {
+        lines += block(blindSpot, of: entry.name, terminal) + [""]
+      }
     }
     for help in report.help {
       lines += terminal.paragraph(help.sentence()) + help.lines.map { "  " + terminal.shown($0) }
@@ -24,6 +29,13 @@ package enum DiffText {
     let isUnexplained = report.outcome == .incomplete && report.unreadable.isEmpty
     return
       "\(result): \(isUnexplained ? "an input has a problem; " : "")\(terminal.shown(report.summary))"
+  }
+
+  private static func block(
+    _ blindSpot: DiffReport.BlindSpot, of name: String, _ terminal: Terminal
+  ) -> [String] {
+    Summary(.open, DiffReport.BlindSpot.headline).heading(name: name, on: terminal)
+      + blindSpot.lines.text(indent: 4, on: terminal)
   }
 
   private static func block(_ entry: DiffReport.Entry, _ terminal: Terminal) -> [String] {
@@ -49,11 +61,13 @@ package enum DiffText {
           .note
         }
       let change =
-        "\(fact.before.spoken) → \(fact.after.spoken)\(fact.isAccepted ? " (accepted)" : "")"
+        "\(fact.before.spoken) → \(fact.after.spoken)\(fact.remark)\(fact.isAccepted ? " (accepted)" : "")"
       add(fact.direction.rawValue, role, "\(fact.title): \(change)")
     }
+    if !entry.files.isEmpty { add("in", nil, Words.truncated(entry.files, after: 5)) }
     for finding in entry.newFindings {
       add(finding.isWorsened ? "worse" : "new", .error, findingLine(finding) + finding.remark)
+      if let remedy = finding.remedy { add(remedy.label, .fix, remedy.text) }
     }
     for finding in entry.suppressed {
       add("new", .note, "\(findingLine(finding)) (suppressed)")

@@ -151,6 +151,8 @@ package enum Catalog {
   package static var unreadKey: RuleMetadata { DescriptionKeyUnread.about }
   /// The rule for a broken link between the endpoint and the API servers.
   package static var outOfReach: RuleMetadata { LBOutOfReach.about }
+  /// The rule that reports a renew deadline which a stall of etcd outlasts.
+  package static var stalledLease: RuleMetadata { EtcdElectionVsLeaderLease.about }
   /// The rule that reports a requirement that cannot be checked.
   package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
 

@@ -26,7 +26,7 @@ package struct Finding: Sendable {
   package let causes: [Span]
   /// The subject and the extent of the fault.
   package var risk = Risk()
-  /// The components whose timings are at fault. `diff` does not use their failover times as a baseline.
+  /// The components whose timings are at fault. `diff` lets their repair be as slow as haplan's own fix.
   package var timedComponents: [Component] = []
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false

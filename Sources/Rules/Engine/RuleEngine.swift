@@ -18,6 +18,17 @@ package enum RuleEngine {
     in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
     loudness: Loudness = { _, _, defaultSeverity in defaultSeverity }, edits: (Fix) -> [TextEdit]
   ) -> [Finding] {
+    entries(in: view, rules: rules, loudness: loudness).map { finding($0, in: view.cluster, edits) }
+  }
+
+  /// Returns the violations that would be reported with the default settings, with their fixes on the model.
+  static func violations(in view: ClusterView, rules: [any Rule.Type]) -> [Violation] {
+    entries(in: view, rules: rules) { _, _, defaultSeverity in defaultSeverity }.map(\.violation)
+  }
+
+  private static func entries(in view: ClusterView, rules: [any Rule.Type], loudness: Loudness)
+    -> [Entry]
+  {
     var entries: [Entry] = []
     // This rule reports the outages that no other rule explains, so it runs last.
     let fallbackRule = SinglePointOfFailure.self
@@ -29,10 +40,7 @@ package enum RuleEngine {
     }
     if entries.isEmpty { return [] }
 
-    return removingSuperseded(entries)
-      .uniqued(by: \.key)
-      .sorted(by: areInIncreasingOrder)
-      .map { finding($0, in: view.cluster, edits) }
+    return removingSuperseded(entries).uniqued(by: \.key).sorted(by: areInIncreasingOrder)
   }
 
   /// A violation that will be reported, with its rule and severity.

@@ -4,11 +4,6 @@ import Syntax
 
 /// Keeps the fixes of all rules from working against a limit on the takeover time.
 extension ClusterView {
-  private static let timingFlags =
-    LeaderElection.Timing.allCases.map(\.flag) + [
-      EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag,
-    ]
-
   /// Returns the violation without the fixes that would break the limit, or miss it by more than before.
   func withholdingSlowerFixes(of violation: Violation) -> Violation {
     guard let limit = cluster.stated.requirements?.controllerTakeover?.value,
@@ -32,13 +27,7 @@ extension ClusterView {
 
   /// Returns the takeover time after a fix, if the fix raises it and leaves it above a limit in nanoseconds.
   private func takeoverSeconds(after fix: Fix, ifAbove limit: Int64) -> Double? {
-    var fixed = cluster
-    for case .setFlag(let flagSet, let name, let value) in fix.changes
-    where Self.timingFlags.contains(name) {
-      fixed = fixed.setting([(name, value)], of: cluster.flagSets[flagSet].component) {
-        $0.layers.contains(flagSet)
-      }
-    }
+    let fixed = cluster.withTimings(setBy: fix)
     guard fixed !== cluster else { return nil }
 
     let result = Assessment(fixed)

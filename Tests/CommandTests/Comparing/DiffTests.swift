@@ -78,7 +78,10 @@ import Testing
       try Haplan.run(["diff", "-o", format, "old.yaml", "new.yaml"], cwd: directory.url)
     }
     let fix = "move a control-plane node from zone a to a third zone"
-    #expect(try !diff("text").stdout.contains(fix) && !diff("markdown").stdout.contains(fix))
+    // The new finding has that fix, and the summary does not repeat it.
+    for format in ["text", "markdown"] {
+      #expect(try diff(format).stdout.ranges(of: fix).count == 1)
+    }
     let summary = try diff("json").clusters()[0]["summary"] as? [String: [String: Any]]
     #expect(summary?["after"]?["fix"] as? String == fix)
     #expect(summary?["before"]?["fix"] is NSNull)

@@ -23,7 +23,9 @@ import Testing
 
   @Test func `a changed count that is not evaluated is named, and fails with --strict`() throws {
     let result = try diff(of: terraform)
-    #expect(result.stdout == "passed: not compared: main.tf\n" && result.status == 0)
+    #expect(
+      result.stdout.hasSuffix("\npassed: 1 cluster not guarded; not compared: main.tf\n")
+        && result.status == 0)
     #expect(try diff("--strict", of: terraform).status == 1)
   }
 
@@ -43,7 +45,15 @@ import Testing
         "vms.tf": "resource \"aws_instance\" \"vm\" {\n  count = \(isNew ? 2 : 3)\n}\n",
       ]
     }
-    #expect(result.stdout == "passed: not compared: vms.tf\n")
+    let expected = """
+      ? shop: not guarded: no file that haplan reads gives its number of nodes
+          Not compared  vms.tf
+          Next          compare the output of `terraform show -json`
+
+      passed: 1 cluster not guarded; not compared: vms.tf
+
+      """
+    #expect(result.stdout == expected)
   }
 
   @Test func `a change that leaves one backend names the others`() throws {

@@ -16,6 +16,10 @@ final class TestRepository {
 
   func write(_ name: String, _ text: String) throws { try directory.write("repo/\(name)", text) }
 
+  func remove(_ name: String) throws {
+    try FileManager.default.removeItem(atPath: "\(path)/\(name)")
+  }
+
   /// Reads the given paths, or scans the whole directory.
   func read(_ names: [String]? = nil) -> Reading {
     var options = Options()

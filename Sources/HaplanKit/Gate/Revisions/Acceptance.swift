@@ -83,7 +83,8 @@ struct Acceptance {
     case .latestSeconds:
       return [.leaderElection, .etcdTiming].contains(finding.category)
         || finding.risk.type == Risk.slowTakeover.type
-    case .voters, .nodesFound, .membersFound, .balancersFound, .memberZone, .cluster, .profile,
+    case .voters, .nodesFound, .membersFound, .membersReplaced, .balancersFound, .memberZone,
+      .cluster, .profile,
       .unreadKey, .rules,
       .requirement, .limit:
       return false

@@ -21,8 +21,6 @@ struct ClusterFigures {
     var failureClass: FailureClass?
     let value: DiffReport.Value
     let meaning: Meaning
-    /// The number that decides whether the figure gets better or worse, if that is not its value.
-    var rank: Double?
   }
 
   /// The evidence for the way from clients to the API, from the weakest to the strongest.
@@ -67,7 +65,7 @@ struct ClusterFigures {
     other?.etcd.topology?.value == .external ? described : described.assumingTypicalEtcd
   }
 
-  /// Returns the figures of an `evaluated` assessment, apart from its `times`.
+  /// Returns the figures of an `evaluated` assessment, apart from its times.
   static func tolerances(of assessment: Assessment) -> [Figure] {
     let cluster = assessment.cluster
     var figures = Self.etcd(EtcdFacts(assessment.cluster))
@@ -198,45 +196,39 @@ struct ClusterFigures {
       / Double(max(1, cluster.apiServers.count))
   }
 
-  /// Returns the failover times.
-  static func times(of assessment: Assessment) -> [Figure] {
-    // These differ between healthy designs, and no requirement limits them.
-    let neutral: [(Timing, String, TimelineEvent.Kind)] = [
+  /// Returns the assessment that gives the times. Those in an installer's config apply to its nodes, however
+  /// many there are.
+  static func timed(_ assessment: Assessment) -> Assessment {
+    let lacksOnlyNodes =
+      assessment.cluster.controlPlaneNodes.isEmpty && assessment.cluster.etcd.topology != nil
+    return lacksOnlyNodes ? assessment.supposed ?? assessment : assessment
+  }
+
+  /// Returns the times that differ between healthy designs, and that no requirement limits.
+  static func neutralTimes(of assessment: Assessment) -> [Figure] {
+    let times: [(Timing, String, TimelineEvent.Kind)] = [
       (.vipFailover, "worst-case VIP failover", .vipMoves),
       (.balancerEjection, "worst-case time to drop a backend", .backendDropped),
       (.nodeToEviction, "worst-case time to pod eviction", .podsEvicted),
     ]
-    func figure(_ timing: Timing, _ title: String, _ meaning: Figure.Meaning, remark: String = "")
-      -> Figure
-    {
-      let time = assessment.timing(timing)
-      let text = time.latestSeconds.map { "\(Self.formatNumber($0)) s\(remark)" } ?? "unknown"
-      let rounded = time.latestDigits.map { "\($0) s\(remark)" }
+    let timed = timed(assessment)
+    let events = timed.timelineEvents
+
+    return times.map { timing, title, kind in
+      // A default can change with the next version, so pinning it is a change too.
+      let isDefault = events.contains { $0.kind == kind && $0.isDefault }
       return Figure(
         metric: .latestSeconds(timing), subject: title,
-        value: .init(text, spoken: rounded, precise: text, number: time.latestSeconds),
-        meaning: meaning)
+        value: value(of: timed.timing(timing), remark: isDefault ? " (default)" : ""),
+        meaning: .neither)
     }
+  }
 
-    func takeover(of component: Component, _ timing: Timing, _ title: String) -> Figure {
-      var figure = figure(timing, title, .lessIsBetter)
-      figure.rank = assessment.takeoverWithOneListedMember(of: component).latestSeconds
-      return figure
-    }
-
-    // A default can change with the next version, so pinning it is a change too.
-    let events = assessment.timelineEvents
-    return [
-      takeover(
-        of: .controllerManager, .controllerManagerTakeover, "worst-case controller manager failover"
-      ),
-      takeover(of: .scheduler, .schedulerTakeover, "worst-case scheduler failover"),
-      figure(.etcdElection, "worst-case etcd election", .lessIsBetter),
-    ]
-      + neutral.map { timing, title, kind in
-        let isDefault = events.contains { $0.kind == kind && $0.isDefault }
-        return figure(timing, title, .neither, remark: isDefault ? " (default)" : "")
-      }
+  /// Returns the worst case of a time.
+  static func value(of time: FailoverTime, remark: String = "") -> DiffReport.Value {
+    let text = time.latestSeconds.map { "\(formatNumber($0)) s\(remark)" } ?? "unknown"
+    let rounded = time.latestDigits.map { "\($0) s\(remark)" }
+    return .init(text, spoken: rounded, precise: text, number: time.latestSeconds)
   }
 
   /// Formats a number with at most two decimal places and no trailing zeros.

@@ -14,18 +14,24 @@ struct FigureChanges {
   /// The head without the facts that the base lacks.
   let sharedHead: Assessment
 
-  /// `repairedTimings` has the components whose timings had a finding that is gone. A time that rested
-  /// on that fault cannot be compared, so both revisions get the default timings for them.
-  init(from base: Assessment, to head: Assessment, repairedTimings: [Component] = []) {
+  init(from base: Assessment, to head: Assessment, repairs: TimingRepairs = TimingRepairs()) {
     let old = ClusterFigures.evaluated(base, besides: head.cluster)
     let new = ClusterFigures.evaluated(head, besides: base.cluster)
     let sharedBase = old.onFacts(sharedWith: new).shared
     let (sharedHead, omitted) = new.onFacts(sharedWith: old)
 
     let real = Self.changes(from: old, to: new)
-    let shared = Self.changes(
-      from: sharedBase, to: sharedHead, withDefaultTimingsOf: repairedTimings)
+    let shared = Self.changes(from: sharedBase, to: sharedHead)
+    let times = TimeChanges(real: (old, new), shared: (sharedBase, sharedHead), repairs: repairs)
+
     var facts = real.map { Self.withSharedDirection($0, from: shared) }
+    let isAnyExplained = zip(real, facts).contains {
+      $0.direction == .worse && $1.direction != .worse
+    }
+
+    facts += times.facts
+    facts += Self.changes(
+      from: ClusterFigures.neutralTimes(of: old), to: ClusterFigures.neutralTimes(of: new))
 
     // A new fact can also hide a loss, if it lowers the figure of the base just as far.
     facts += shared.filter { loss in
@@ -35,12 +41,9 @@ struct FigureChanges {
     facts += Self.foundMachineChanges(from: base.cluster, to: head.cluster)
     facts += Self.domainChanges(from: sharedBase.cluster, to: sharedHead.cluster)
 
-    let isAnyExplained = zip(real, facts).contains {
-      $0.direction == .worse && $1.direction != .worse
-    }
     self.facts = facts
     self.sharedHead = sharedHead
-    newlyStated = isAnyExplained ? omitted : []
+    newlyStated = isAnyExplained || times.isAnyExplainedByNewFacts ? omitted : []
   }
 
   /// The figures that get worse.
@@ -64,20 +67,8 @@ struct FigureChanges {
 
   // MARK: Changes
 
-  private static func changes(
-    from old: Assessment, to new: Assessment, withDefaultTimingsOf components: [Component] = []
-  ) -> [DiffReport.Fact] {
-    func figures(of assessment: Assessment) -> [ClusterFigures.Figure] {
-      // The timings in an installer's config apply to its nodes, however many there are.
-      let lacksOnlyNodes =
-        assessment.cluster.controlPlaneNodes.isEmpty && assessment.cluster.etcd.topology != nil
-      let timed = lacksOnlyNodes ? assessment.supposed ?? assessment : assessment
-      let retimed = components.reduce(timed.cluster) { $0.setting($1.defaultTimingFlags, of: $1) }
-
-      return ClusterFigures.tolerances(of: assessment)
-        + ClusterFigures.times(of: components.isEmpty ? timed : Assessment(retimed))
-    }
-    return changes(from: figures(of: old), to: figures(of: new))
+  private static func changes(from old: Assessment, to new: Assessment) -> [DiffReport.Fact] {
+    changes(from: ClusterFigures.tolerances(of: old), to: ClusterFigures.tolerances(of: new))
   }
 
   private static func foundMachineChanges(from old: Cluster, to new: Cluster) -> [DiffReport.Fact] {
@@ -103,9 +94,9 @@ struct FigureChanges {
     let oldByKey = Dictionary(old.map { (FigureKey($0), $0) }, uniquingKeysWith: { $1 })
     let changed = new.compactMap { figure -> DiffReport.Fact? in
       let earlier = oldByKey[FigureKey(figure)]
-      let direction = direction(from: earlier, to: figure)
-      guard earlier?.value.text != figure.value.text || direction == .worse else { return nil }
-      return fact(figure, from: earlier?.value, to: figure.value, direction)
+      guard earlier?.value.text != figure.value.text else { return nil }
+      return fact(
+        figure, from: earlier?.value, to: figure.value, direction(from: earlier, to: figure))
     }
 
     let newKeys = Set(new.map(FigureKey.init))
@@ -116,12 +107,8 @@ struct FigureChanges {
   private static func direction(from old: ClusterFigures.Figure?, to new: ClusterFigures.Figure)
     -> DiffReport.Direction
   {
-    guard let old, let oldNumber = old.value.number, let newNumber = new.value.number else {
-      return .changed
-    }
-    let (before, after) = (old.rank ?? oldNumber, new.rank ?? newNumber)
-    let isShownAlike = old.rank == nil && old.value.text == new.value.text
-    guard before != after, !isShownAlike else { return .changed }
+    guard let old, let before = old.value.number, let after = new.value.number, before != after
+    else { return .changed }
 
     // Any number of load balancers can be lost only if clients bypass them.
     if new.failureClass == .loadBalancer, after == .infinity { return .changed }
@@ -184,12 +171,5 @@ extension [DiffReport.Fact] {
       if fact.direction == .worse { fact.direction = .changed }
       return fact
     }
-  }
-}
-
-extension Component {
-  /// The flags that give the component its default timings.
-  fileprivate var defaultTimingFlags: [(String, String)] {
-    self == .etcd ? EtcdTiming.Defaults.etcd.flags : Remedy.flags(.standard)
   }
 }

@@ -13,8 +13,8 @@ struct FindingChanges {
   private(set) var revealed: [DiffReport.LocatedFinding] = []
   /// The findings that the change introduces or alters, and suppresses.
   private(set) var accepted: [SuppressedFinding] = []
-  /// The components whose timings had a finding that the head no longer has, whether or not it was suppressed.
-  private(set) var repairedTimings: [Component] = []
+  /// The findings that the head no longer has, whether or not they were suppressed.
+  private(set) var resolved: [Finding] = []
 
   /// Pairs the findings before a change (`base`) with those after it (`head`), and classifies the rest.
   /// A change accepts a finding by adding a suppression for it.
@@ -51,8 +51,7 @@ struct FindingChanges {
       new.append(located)
     }
     gone = unpaired.reportedInBase.map(base.located)
-    repairedTimings =
-      (unpaired.reportedInBase + unpaired.suppressedInBase).flatMap(\.timedComponents).uniqued
+    resolved = unpaired.reportedInBase + unpaired.suppressedInBase
   }
 
   /// Stops counting as new the findings for faults that the base had, but did not report because of a larger one.
@@ -60,7 +59,8 @@ struct FindingChanges {
     let candidates = new
     new = []
     for located in candidates {
-      if !located.isWorsened, hidden.contains(located.finding) {
+      let wasHidden = !located.isWorsened && hidden.contains(located.finding)
+      if wasHidden || hidden.isRevealedByLongerLists(located.finding) {
         revealed.append(located)
       } else {
         new.append(located)

@@ -30,6 +30,29 @@ struct HiddenFindings {
       || wasSuperseded(rule, finding.severity)
   }
 
+  /// Returns whether a finding is about a renew deadline that has become too short only because the API servers
+  /// list more etcd members. A shorter deadline or a longer election timeout in the same change makes it new.
+  func isRevealedByLongerLists(_ finding: Finding) -> Bool {
+    guard finding.rule == Catalog.stalledLease.name, finding.severity < .error,
+      RedundancyGains(from: before, to: after).hasLongerLists
+    else { return false }
+
+    func shortestDeadline(of component: Component, in assessment: Assessment) -> Int64? {
+      assessment.cluster.invocations(of: component).compactMap {
+        LeaderElection($0).renewDeadline.value
+      }.min()
+    }
+    let keepsDeadlines = finding.timedComponents.allSatisfy { component in
+      guard let old = shortestDeadline(of: component, in: before),
+        let new = shortestDeadline(of: component, in: after)
+      else { return false }
+      return new >= old
+    }
+    let keepsElection =
+      after.cluster.longestElectionTimeout ?? 0 <= before.cluster.longestElectionTimeout ?? 0
+    return keepsDeadlines && keepsElection
+  }
+
   /// Returns whether a requirement went from unproven to unmet, or the other way, so that the base did not
   /// meet it either. A single node, for example, has no failover time.
   private func wasOpenRequirement(_ finding: Finding) -> Bool {
@@ -64,11 +87,6 @@ struct HiddenFindings {
         Catalog.rule(named: $0)?.about.supersedes.contains(rule.about.name) == true
       })
     else { return false }
-    let view = ClusterView(
-      cluster: cluster, assessment: before, profile: base.settings.profile(of: cluster),
-      files: base.reading.files, namedFiles: [], offersAdvice: false)
-    return RuleEngine.findings(in: view, rules: [rule]) { _ in [] }.contains {
-      $0.severity >= severity
-    }
+    return base.reports(rule, atLeast: severity, in: before)
   }
 }

@@ -69,11 +69,15 @@ struct RepairedFiles {
 
     let acceptance = Acceptance(base: base, before, head: head, after)
     let facts = acceptance.marking([cut], findings: [])
-    return DiffReport.Entry(
+    var entry = DiffReport.Entry(
       name: name, change: .changed, before: old.summary, after: new.summary,
       isSummaryChanged: false, facts: facts, newFindings: [],
       gone: [], reasons: acceptance.generalReasons,
       failure: DiffVerdict.failure(facts: facts, newFindings: [], in: after))
+    entry.files = [head.reading.file(after.mainFile)].compactMap {
+      $0.map { head.displayPath(head.relativePath(of: $0)) }
+    }
+    return entry
   }
 
   /// Returns the fact that a count has dropped, if both sides state it in a file that could be read.

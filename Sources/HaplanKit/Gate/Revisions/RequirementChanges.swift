@@ -55,9 +55,7 @@ enum RequirementChanges {
 
   /// Returns a fact if a profile that was set explicitly has become less strict.
   static func facts(fromProfile old: Profile?, to new: Profile) -> [DiffReport.Fact] {
-    guard let old, Profile.allCases.drop(while: { $0 != new }).dropFirst().contains(old) else {
-      return []
-    }
+    guard let old, old.isStricter(than: new) else { return [] }
     return [
       .init(
         .profile, subject: "profile", before: .init(old.rawValue), after: .init(new.rawValue),
@@ -90,10 +88,8 @@ enum RequirementChanges {
   }
 }
 
-extension Cluster {
-  /// Whether the cluster is known from a running system, and from no spec.
-  var isObserved: Bool {
-    !formats.contains(.haplan)
-      && (formats.contains { $0.has(.showsRunningCluster) } || stated.site?.hasHosts == true)
+extension Profile {
+  func isStricter(than other: Profile) -> Bool {
+    Profile.allCases.drop { $0 != other }.dropFirst().contains(self)
   }
 }

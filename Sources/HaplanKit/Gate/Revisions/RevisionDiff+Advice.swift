@@ -18,7 +18,7 @@ extension RevisionDiff.Side {
     guard let cluster else { return comments(for: open) }
 
     let assessment = assessment(of: cluster)
-    if assessment.status(of: .controlPlane) == .down || cluster.isObserved { return .impossible }
+    if assessment.status(of: .controlPlane) == .down || isRunning(cluster) { return .impossible }
 
     // Selecting a requirement also selects the other findings about its outage.
     let outages = open.compactMap { RequirementOutage(of: $0, in: assessment) }
@@ -40,6 +40,16 @@ extension RevisionDiff.Side {
     var input = cluster.commandInput
     if input.paths.isEmpty { input.paths = ["."] }
     return .command(SuggestedCommand(words, input: input))
+  }
+
+  /// Returns the path of a file that can hold a comment about a cluster, or `nil` if it has none. JSON has no
+  /// comments, and saved output would lose one when it is saved again.
+  func fileForComment(about cluster: Cluster) -> String? {
+    let candidates = ([cluster.mainFile] + cluster.files).filter { !observedFiles.contains($0) }
+      .compactMap(reading.file)
+    return candidates.first { $0.isVerbatim && !$0.path.hasSuffix(".json") }.map {
+      displayPath(relativePath(of: $0))
+    }
   }
 
   private func comments(for findings: [Finding]) -> DiffReport.Acceptance {

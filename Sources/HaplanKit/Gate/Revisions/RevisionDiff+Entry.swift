@@ -13,43 +13,24 @@ internal import Syntax
 /// - haplan can see less than before;
 /// - a requirement or profile is relaxed.
 extension RevisionDiff {
-  func entry(named name: String, from before: Cluster?, to after: Cluster?) -> DiffReport.Entry {
-    let old = before.map { ClusterFigures(base.assessment(of: $0)) }
-    let new = after.map { ClusterFigures(head.assessment(of: $0)) }
-    let acceptance = Acceptance(base: base, before, head: head, after)
-    var findings = FindingChanges(
-      base: base, baseName: before?.name, head: head, headName: after?.name, acceptance: acceptance)
-
-    var facts: [DiffReport.Fact] = []
-    var notices: [String] = []
-    if let before, let after, let old, let new {
-      let figures = FigureChanges(
-        from: old.described, to: new.described, repairedTimings: findings.repairedTimings)
-
-      facts = figures.facts + otherLosses(from: before, to: after, besides: figures.facts)
-      facts += lossesOfEvidence(from: old, to: new, sharedHead: figures.sharedHead)
-      facts += relaxedPolicy(from: before, to: after)
-
-      if !facts.contains(where: { $0.direction == .worse }) {
-        findings.reveal(
-          HiddenFindings(
-            before: before, in: base, after: new.described, hasOtherFigures: !facts.isEmpty))
-      }
-      if !after.listsNodesOnlyAsBackends { facts = facts.excusingSpares }
-
-      facts += neutralChanges(from: before, to: after)
-
-      // Beside a regression, a note that excuses other figures would read as if it excused that one.
-      let isWorse = facts.contains { $0.direction == .worse }
-      notices = Self.notices(
-        from: before, to: after, newlyStated: isWorse ? [] : figures.newlyStated)
-    } else if let before {
-      facts = lossesOfRemoved(before)
+  /// Returns the entry of a cluster. `before` or `after` is `nil` if only one side has it.
+  func entry(
+    named name: String, from before: Cluster?, to after: Cluster?, configChanges: ConfigChanges?
+  )
+    -> DiffReport.Entry
+  {
+    var changes = changes(from: before, to: after)
+    let ownFindings = changes.findings.new
+    if before != nil, let after, let configChanges {
+      for inConfig in configChanges.changes(in: after, of: head) { changes.addLosses(of: inConfig) }
     }
 
+    let (old, new, acceptance) = (changes.old, changes.new, changes.acceptance)
+    let newFindings = explained(changes.allNewFindings, from: before, to: new?.described)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
     let isSame =
-      facts.isEmpty && !isSummaryChanged && findings.new.allSatisfy { $0.severity < .warning }
+      changes.facts.isEmpty && !isSummaryChanged
+      && newFindings.allSatisfy { $0.severity < .warning }
     let change: DiffReport.Entry.Change =
       switch (before, after) {
       case (nil, _): .added
@@ -57,24 +38,68 @@ extension RevisionDiff {
       default: isSame ? .same : .changed
       }
 
-    let accepted = findings.accepted.map(\.finding)
+    let accepted = changes.findings.accepted.map(\.finding)
     let reasons =
-      findings.accepted.map { $0.expiry == nil ? $0.reason : $0.terms } + acceptance.generalReasons
-    let markedFacts = acceptance.marking(facts, findings: accepted)
+      changes.findings.accepted.map { $0.expiry == nil ? $0.reason : $0.terms }
+      + acceptance.generalReasons
+    let facts = acceptance.marking(changes.facts, findings: accepted)
     var entry = DiffReport.Entry(
       name: name, change: change, before: old?.summary, after: new?.summary,
-      isSummaryChanged: isSummaryChanged, facts: markedFacts,
-      newFindings: findings.new, gone: findings.gone, suppressed: accepted.map(head.located),
+      isSummaryChanged: isSummaryChanged, facts: facts,
+      newFindings: newFindings, gone: changes.findings.gone, suppressed: accepted.map(head.located),
       reasons: reasons.filter { !$0.isEmpty }.uniqued,
-      failure: DiffVerdict.failure(facts: markedFacts, newFindings: findings.new, in: after))
-    entry.revealed = findings.revealed
-    entry.notices = notices
-    entry.acceptance = head.acceptance(of: findings.new, in: after)
+      failure: DiffVerdict.failure(facts: facts, newFindings: newFindings, in: after))
+    entry.revealed = changes.findings.revealed
+    entry.notices = changes.notices
+    entry.files = files(behind: facts, from: before, to: after)
+    entry.fileForComment = after.flatMap(head.fileForComment)
+    entry.acceptance = head.acceptance(of: ownFindings, in: after)
 
     let ifAllAreSuppressed = acceptance.marking(
-      facts, findings: accepted + findings.new.map(\.finding))
-    entry.hasUnexplainedRegression = ifAllAreSuppressed.contains(where: \.isRegression)
+      changes.facts, findings: accepted + ownFindings.map(\.finding))
+    entry.hasUnexplainedRegression =
+      ifAllAreSuppressed.contains(where: \.isRegression) || !changes.configFindings.isEmpty
     return entry
+  }
+
+  /// Returns the changes to a cluster, before any of them is accepted.
+  func changes(from before: Cluster?, to after: Cluster?) -> ClusterChanges {
+    let acceptance = Acceptance(base: base, before, head: head, after)
+    var changes = ClusterChanges(
+      old: before.map { ClusterFigures(base.assessment(of: $0)) },
+      new: after.map { ClusterFigures(head.assessment(of: $0)) }, acceptance: acceptance,
+      findings: FindingChanges(
+        base: base, baseName: before?.name, head: head, headName: after?.name,
+        acceptance: acceptance))
+    guard let before, let after, let old = changes.old, let new = changes.new else {
+      changes.facts = before.map(lossesOfRemoved) ?? []
+      return changes
+    }
+
+    let repairs = TimingRepairs(
+      gone: changes.findings.resolved, from: before, in: base, to: after, in: head)
+    let figures = FigureChanges(from: old.described, to: new.described, repairs: repairs)
+    var facts = figures.facts + otherLosses(from: before, to: after, besides: figures.facts)
+    facts += lossesOfEvidence(from: old, to: new, sharedHead: figures.sharedHead)
+    facts += relaxedPolicy(from: before, to: after)
+
+    if !facts.contains(where: { $0.direction == .worse }) {
+      changes.findings.reveal(
+        HiddenFindings(
+          before: before, in: base, after: new.described, hasOtherFigures: !facts.isEmpty))
+    }
+    if !after.listsNodesOnlyAsBackends { facts = facts.excusingSpares }
+
+    let replacement = ReplacedMembers(from: before, to: after)
+    changes.facts =
+      facts + neutralChanges(from: before, to: after) + [replacement?.fact].compactMap(\.self)
+
+    // Beside a regression, a note that excuses other figures would read as if it excused that one.
+    let isWorse = facts.contains { $0.direction == .worse }
+    changes.notices = ChangeNotices.all(
+      from: before, to: after, newlyStated: isWorse ? [] : figures.newlyStated)
+    changes.notices += [replacement?.notice].compactMap(\.self)
+    return changes
   }
 
   // MARK: Losses that the figures miss
@@ -153,7 +178,7 @@ extension RevisionDiff {
 
   private func relaxedPolicy(from before: Cluster, to after: Cluster) -> [DiffReport.Fact] {
     // A running cluster cannot state requirements, so it is held to those of the design.
-    if after.isObserved, !before.isObserved {
+    if comparesDesign(before, withRunning: after) {
       let held = after.requiring(
         [before.stated.requirements].compactMap(\.self), profile: after.stated.selectedProfile)
       return RequirementChanges.facts(ofDesign: Assessment(before), running: Assessment(held))
@@ -185,38 +210,6 @@ extension RevisionDiff {
         after: .init(isShown ? to : "new value"), direction: .changed)
     }
   }
-
-  private static func notices(from before: Cluster, to after: Cluster, newlyStated: [OptionalFact])
-    -> [String]
-  {
-    var notices: [String] = []
-    if !newlyStated.isEmpty {
-      notices.append(
-        "this change states \(Words.listed(newlyStated.map(\.noun))) for the first time, so a figure that "
-          + "drops as a result counts only as changed")
-    }
-
-    let changedGroups = after.stated.uncheckedGroups.filter { group in
-      !before.stated.uncheckedGroups.contains {
-        $0.name.value == group.name.value && $0.hosts == group.hosts
-      }
-    }
-    for group in changedGroups.map({ Visible.text($0.name.value) }) {
-      notices.append(
-        "the hosts of group \(group) have changed, and were not compared; if it is a control plane, declare "
-          + "a cluster with `control-plane-group: \(group)` in .haplan.yaml")
-    }
-
-    let starting = after.membersStartingAsNew(addedSince: before)
-    if !starting.isEmpty {
-      notices.append(
-        "etcd \(Words.noun("member", for: starting.count)) \(Words.few(starting)) would start with "
-          + "--initial-cluster-state=new, and would not join a running cluster. Add one member at a time with "
-          + "`etcdctl member add`, and start it with the state `existing`; `haplan migrate` prints the steps"
-      )
-    }
-    return notices
-  }
 }
 
 extension Cluster {
@@ -225,37 +218,5 @@ extension Cluster {
     let backends = balancers.flatMap(\.listedBackends).map(\.fact.entry)
     return !backends.isEmpty
       && controlPlaneNodes.allSatisfy { node in backends.contains(where: node.span.overlaps) }
-  }
-
-  /// Returns the names of the members that are added to an existing etcd, but are configured to bootstrap one.
-  fileprivate func membersStartingAsNew(addedSince earlier: Cluster) -> [String] {
-    func existed(_ member: Member) -> Bool {
-      let peerURLs = member.peerURLs.map(\.value)
-      return earlier.etcd.members.contains {
-        $0.name == member.name || $0.peerURLs.contains { peerURLs.contains($0.value) }
-      }
-    }
-    // Without a complete earlier list, or a member that stays, nothing shows that a running etcd grows.
-    let wasListed =
-      earlier.etcd.isComplete || earlier.invocations(of: .etcd).contains(where: \.hasNoPeers)
-    guard wasListed, etcd.members.contains(where: existed) else { return [] }
-
-    return etcd.members.filter { member in
-      let names = [member.name, machine(ofMember: member.name), nil]
-      let own = names.firstResult { name in invocations(of: .etcd).first { $0.machine == name } }
-      return !existed(member) && own?.bootstrapsCluster(in: self) == true
-    }.map(\.name)
-  }
-}
-
-extension Invocation {
-  /// Returns whether the user's own flags make an etcd member start as part of a new cluster. An installer
-  /// adds its members itself.
-  fileprivate func bootstrapsCluster(in cluster: Cluster) -> Bool {
-    guard let list = flag("initial-cluster"), cluster.flagSets[list.flagSet].style != .derived
-    else {
-      return false
-    }
-    return flag("initial-cluster-state").map { $0.flag.text == "new" } ?? true
   }
 }

@@ -11,7 +11,8 @@ extension RevisionDiff {
   {
     let (before, after) = (old.described.cluster, new.described.cluster)
     // A running cluster and its config show different things.
-    guard !before.isObserved, !after.isObserved, Self.hasEvidenceToLose(before, becoming: after)
+    guard !base.isRunning(before), !comparesDesign(before, withRunning: after),
+      Self.hasEvidenceToLose(before, becoming: after)
     else {
       return []
     }
@@ -19,6 +20,12 @@ extension RevisionDiff {
     let losses = Self.lossesOfVerdict(from: (before, old), to: (after, new))
     guard losses.isEmpty else { return losses }
     return Self.unknownDomains(from: old.working, to: sharedHead.onceStarted ?? sharedHead)
+  }
+
+  /// Returns whether the user compares config with a running cluster. In a repository's history, a change that
+  /// deletes the config and leaves saved output is no such comparison.
+  func comparesDesign(_ before: Cluster, withRunning after: Cluster) -> Bool {
+    !base.isRunning(before) && head.isRunning(after) && (!base.isHistory || head.isCollected(after))
   }
 
   /// Returns the losses of evidence in a cluster that the head no longer has.

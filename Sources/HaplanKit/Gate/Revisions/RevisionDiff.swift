@@ -9,68 +9,15 @@ internal import Syntax
 
 /// Compares two sets of inputs, cluster by cluster.
 package struct RevisionDiff {
-  /// The base or the head of a comparison.
-  package struct Side {
-    package let reading: Reading
-    package let report: CheckReport
-    /// The path prefix that distinguishes this side's files from the other's.
-    let root: String
-    /// Whether the side is an earlier commit, whose files can no longer be fixed.
-    package var isHistory = false
-    let settings: RuleSettings
-    private var clustersByFile: [FileID: [Cluster]] = [:]
-    /// The findings, by the result of `cluster(of:)`.
-    private(set) var findings: [String?: [Finding]] = [:]
-    private(set) var suppressed: [String?: [SuppressedFinding]] = [:]
-    /// For the head, the wordings of the baseline entries that were there before the change.
-    fileprivate(set) var oldBaseline: Set<String> = []
-    fileprivate let baseline: Baseline?
-    /// Returns the files of a cluster that can have suppressions.
-    let files: (Cluster) -> [FileID]
-
-    package init(_ reading: Reading, options: Options, root: String) {
-      var options = options
-      // An added or removed cluster has an entry of its own.
-      options.allowsEmpty = true
-      self.reading = reading
-      report = Checking.report(of: reading, options: options)
-      self.root = InputGatherer.trimmed(root)
-      settings = RuleSettings(options, reading)
-      baseline = options.baseline
-      files = reading.filesWithCompanions()
-      for cluster in reading.clusters {
-        for file in cluster.files { clustersByFile[file, default: []].append(cluster) }
-      }
-      findings = Dictionary(grouping: report.findings, by: cluster)
-      suppressed = Dictionary(grouping: report.suppressed) { cluster(of: $0.finding) }
-    }
-
-    /// Returns the cluster that a finding belongs to, even if its rule is about the file.
-    func cluster(of finding: Finding) -> String? {
-      if let name = finding.cluster { return name }
-      let all = clustersByFile[finding.span.file] ?? []
-      return all.count == 1
-        ? all[0].name : all.first { $0.stated.marks.contains { $0.span == finding.span } }?.name
-    }
-
-    /// Returns a path without the prefix of the side. It is empty if the side is that one file.
-    func relativePath(_ path: String) -> Substring {
-      path == root ? "" : path.trimmingPrefix(root + "/")
-    }
-
-    func relativePath(of file: SourceFile) -> Substring { relativePath(file.path) }
-
-    func located(_ finding: Finding) -> DiffReport.LocatedFinding {
-      .init(finding, place: report.files.place(finding.span))
-    }
-
-    func assessment(of cluster: Cluster) -> Assessment {
-      Assessment(cluster, rules: reading.ruleCheck(settings))
-    }
-  }
-
   let base: Side
   let head: Side
+  let changedFiles: ChangedFiles
+
+  init(base: Side, head: Side) {
+    self.base = base
+    self.head = head
+    changedFiles = ChangedFiles(from: base, to: head)
+  }
 
   /// Returns the changes from `base` to `head`. Without the `oldBaseline` of the base, an entry counts
   /// as old if it was written for one of the base's findings.
@@ -88,6 +35,8 @@ package struct RevisionDiff {
   private func report() -> DiffReport {
     var pairs = ClusterPairs(base, head).pairs
     pairs.sort { ByteSearch.isOrdered($0.name, $1.name) }
+
+    // A cluster cannot be compared if one of its files is invalid in either revision.
     let broken = head.reading.problems.map(\.path)
     let unreadable = pairs.filter { $0.after == nil && hasFile($0.before, among: broken) }.map(
       \.name)
@@ -95,31 +44,19 @@ package struct RevisionDiff {
     let repairs = RepairedFiles(from: base, to: head)
     let repaired = pairs.filter { repairs.preventsComparing($0.before, with: $0.after) }
     pairs.removeAll { repairs.preventsComparing($0.before, with: $0.after) }
-    let uncompared = UncomparedFiles.changed(from: base, to: head)
-    let described = Set(
-      (base.reading.describedClusters + head.reading.describedClusters).map(ObjectIdentifier.init))
-    var entries = pairs.compactMap { name, before, after -> DiffReport.Entry? in
-      var entry = entry(named: name, from: before, to: after)
-      let sides = [before, after].compactMap(\.self)
-      guard sides.contains(where: { described.contains(ObjectIdentifier($0)) }) else {
-        // `check` has no summary for an incomplete cluster, so only findings and regressions are reported.
-        entry.isCounted = false
-        let findings = entry.newFindings + entry.gone + entry.suppressed + entry.revealed
-        return entry.isWorse || !findings.isEmpty ? entry : nil
-      }
-      let isPartlyRead = sides.contains {
-        !$0.unevaluated.isEmpty || !$0.isControlPlaneComplete || $0.stated.declaration != nil
-      }
-      entry.isCounted = !(entry.isUnchanged && isPartlyRead && !uncompared.isEmpty)
-      return entry
-    }
+
+    let uncompared = UncomparedFiles(changedFiles, from: base, to: head)
+    var entries = entries(for: pairs, besides: uncompared)
     entries += repaired.compactMap {
       repairs.entryForCut(in: $0.name, from: $0.before, to: $0.after)
     }
     entries.sort { ByteSearch.isOrdered($0.name, $1.name) }
     if let entry = entryOutsideClusters(besides: repairs) { entries.append(entry) }
 
-    let notCompared = (repairs.problems.map(\.path) + uncompared).uniqued
+    // A file that was set aside can still cause a failure, as Terraform's count does.
+    let causes = Set(entries.flatMap(\.files))
+    let notCompared =
+      (repairs.problems.map(\.path) + uncompared.paths.filter { !causes.contains($0) }).uniqued
     let problems = [ownProblemsOfBase, head.report.problems].filter { !$0.isEmpty }
     let outcome = DiffVerdict.outcome(
       of: entries, uncompared: notCompared, problems: problems,
@@ -131,6 +68,39 @@ package struct RevisionDiff {
     report.uncompared = notCompared
     report.problems = problems
     return report
+  }
+
+  /// Returns the entries of the clusters, each with what could not be seen of it.
+  private func entries(
+    for pairs: [(name: String, before: Cluster?, after: Cluster?)],
+    besides uncompared: UncomparedFiles
+  ) -> [DiffReport.Entry] {
+    let described = Set(
+      (base.reading.describedClusters + head.reading.describedClusters).map(ObjectIdentifier.init))
+    let configChanges = ConfigChanges(from: base, to: head)
+
+    return pairs.compactMap { name, before, after in
+      var entry = entry(named: name, from: before, to: after, configChanges: configChanges)
+      let sides = [before, after].compactMap(\.self)
+      guard sides.contains(where: { described.contains(ObjectIdentifier($0)) }) else {
+        // `check` has no summary for an incomplete cluster, so only findings and regressions are reported.
+        let hasLoss = entry.isWorse || entry.facts.contains(where: \.isAccepted)
+        let findings = entry.newFindings + entry.gone + entry.suppressed + entry.revealed
+        entry.isCounted = entry.facts.contains { $0.direction == .worse }
+        return hasLoss || !findings.isEmpty ? entry : nil
+      }
+
+      if let after, !after.isGuarded {
+        entry.blindSpot = head.blindSpot(of: after, besides: uncompared)
+        return entry
+      }
+
+      let isPartlyRead = sides.contains {
+        !$0.unevaluated.isEmpty || !$0.isControlPlaneComplete || $0.stated.declaration != nil
+      }
+      entry.isCounted = !(entry.isUnchanged && isPartlyRead && !uncompared.paths.isEmpty)
+      return entry
+    }
   }
 
   /// The problems of the base that the user can fix, and that the head does not repeat.

@@ -1,61 +1,111 @@
+internal import ClusterAssembly
 internal import ClusterModel
+internal import FormatSupport
 internal import Syntax
 
-/// Finds the files that a change touches, and whose effect `diff` cannot see.
-enum UncomparedFiles {
+/// The files that a change touches, and whose effect `diff` cannot see.
+struct UncomparedFiles {
+  /// Their paths, relative to the sides.
+  let paths: [String]
+
+  init(_ changed: ChangedFiles, from base: RevisionDiff.Side, to head: RevisionDiff.Side) {
+    let unseen = Set([base, head].flatMap { $0.unseenPaths.map($0.relativePath) })
+
+    // An inventory is compared, so it counts only if a group that no cluster uses has changed.
+    let (old, new) = (base.uncheckedGroups, head.uncheckedGroups)
+    let inventories = old.symmetricDifference(new).map(\.path)
+
+    let changedPaths = unseen.union(inventories).filter(changed.contains)
+    paths = changedPaths.map(head.displayPath).sorted(by: ByteSearch.isOrdered)
+  }
+}
+
+/// An inventory group that may be a control plane, as both sides can have it.
+private struct GroupOfHosts: Hashable {
+  let path: Substring
+  let name: String
+  let hosts: Set<String>
+}
+
+extension RevisionDiff.Side {
   /// The extensions of files that may create machines in ways that haplan does not evaluate.
   private static let programEndings = [
     ".tf", ".tfvars", ".tpl", ".tftpl", ".j2", ".sh", "Vagrantfile",
   ]
 
-  /// Returns their paths, relative to the sides.
-  static func changed(from base: RevisionDiff.Side, to head: RevisionDiff.Side) -> [String] {
-    func files(of side: RevisionDiff.Side) -> [Substring: SourceFile] {
-      Dictionary(side.reading.files.filter(\.isVerbatim).map { (side.relativePath(of: $0), $0) }) {
-        first, _ in first
-      }
-    }
-    let old = files(of: base)
-    let new = files(of: head)
-    return unevaluated(in: base).union(unevaluated(in: head)).filter { path in
-      old[path].map(code) != new[path].map(code)
-    }.map { $0.isEmpty ? head.root : String($0) }.sorted(by: ByteSearch.isOrdered)
+  /// The paths of the files that may decide what is deployed, and that no figure rests on.
+  fileprivate var unseenPaths: [String] {
+    reading.unchecked.map(\.path) + setAsidePaths + unappliedPatchPaths
+      + reading.models.flatMap(unevaluatedPaths)
   }
 
-  /// Returns the lines of a file without comments and trailing blanks.
-  private static func code(of file: SourceFile) -> [Substring] {
-    let text = file.withoutComments
-    return text.lines.map { text.text($0)[...] }.map { line in
-      line[
-        ..<(line.lastIndex { !" \t\r#".contains($0) }.map(line.index(after:)) ?? line.startIndex)]
-    }.filter { !$0.isEmpty }
+  /// The paths of the files that haplan recognized and then set aside, apart from samples, backups and documentation.
+  private var setAsidePaths: [String] {
+    func isSample(_ limit: Authority) -> Bool { limit == .sample || limit == .documentation }
+
+    let excluded = reading.exclusions.filter { exclusion in
+      exclusion.disposition.rule.setsAsideRealConfig
+        && !exclusion.documents.contains { isSample($0.part.provenance.limit) }
+    }
+    let skipped = reading.inputs.filter { input in
+      // A Vagrantfile may create the machines of any cluster, even if it does not mention Kubernetes.
+      let mayCreateMachines = input.file.name == "Vagrantfile" && !reading.describedClusters.isEmpty
+      let isSkipped =
+        input.skipRule != nil || input.skipCause == .partialConfig || mayCreateMachines
+      return isSkipped && !isSample(input.limit) && input.backup == nil
+    }
+
+    // Another file may have read one of these after all, as an inventory does with its templates.
+    let usedFiles = Set(reading.models.flatMap(files))
+    let setAside = (excluded.map(\.file) + skipped.map(\.file.id)).filter {
+      !usedFiles.contains($0)
+    }
+    return setAside.compactMap { reading.file($0)?.path }
   }
 
-  private static func unevaluated(in side: RevisionDiff.Side) -> Set<Substring> {
-    let reading = side.reading
-    var paths = reading.unchecked.map(\.path)
-    for cluster in reading.models {
-      let places = cluster.unevaluated.compactMap { reading.file($0.span.file)?.path }
-      paths += places
-      // Whatever lies beside an overlay may be one of its patches.
-      if cluster.hasMissingFact(on: .overlay) { paths += files(beside: places, in: reading) }
-      let declaration = cluster.stated.declaration
-      guard
-        !cluster.isControlPlaneComplete || declaration?.machines != nil
-          || declaration?.balancers != nil
-      else { continue }
-      let own = cluster.files.compactMap { reading.file($0)?.path }
-      let unread = Set(reading.inputs.filter { $0.documents.isEmpty }.map(\.file.path))
-      paths += files(beside: own, in: reading).filter { path in
-        unread.contains(path) && programEndings.contains(where: path.hasSuffix)
-      }
+  /// The paths of the patches beside a Talos machine config. They are read with it only to see if it has their values.
+  private var unappliedPatchPaths: [String] {
+    let machineConfigs = reading.inputs.filter { input in
+      input.documents.contains { $0.part.format == .talos && !$0.part.isWhole }
     }
-    return Set(paths.map(side.relativePath))
+    let nearbyFiles = Set(machineConfigs.flatMap(\.readWith))
+    return reading.inputs.filter { nearbyFiles.contains($0.file.id) && $0.unsupportedReason != nil }
+      .map(\.file.path)
+  }
+
+  /// Returns the paths of the files that may give facts which a cluster lacks, or which `.haplan.yaml` stands in for.
+  func unevaluatedPaths(of cluster: Cluster) -> [String] {
+    let places = cluster.unevaluated.compactMap { reading.file($0.span.file)?.path }
+    // Whatever lies beside an overlay may be one of its patches.
+    let patches = cluster.hasMissingFact(on: .overlay) ? paths(beside: places) : []
+
+    let declaration = cluster.stated.declaration
+    let lacksFacts =
+      !cluster.isControlPlaneComplete || declaration?.machines != nil
+      || declaration?.balancers != nil
+    guard lacksFacts else { return places + patches }
+
+    let unread = Set(reading.inputs.filter(\.documents.isEmpty).map(\.file.path))
+    let programs = paths(beside: cluster.files.compactMap { reading.file($0)?.path }).filter {
+      path in
+      unread.contains(path) && Self.programEndings.contains(where: path.hasSuffix)
+    }
+    return places + patches + programs
   }
 
   /// Returns the inputs in the directories of these paths, or below them.
-  private static func files(beside paths: [String], in reading: Reading) -> [String] {
+  private func paths(beside paths: [String]) -> [String] {
     let directories = Set(paths.map { PathName.directory(of: $0).map { $0 + "/" } ?? "" })
     return reading.files.map(\.path).filter { directories.contains(where: $0.hasPrefix) }
+  }
+
+  fileprivate var uncheckedGroups: Set<GroupOfHosts> {
+    let groups = reading.models.flatMap { $0.stated.uncheckedGroups + $0.stated.overlappingGroups }
+    return Set(
+      groups.compactMap { group in
+        reading.file(group.name.span.file).map {
+          GroupOfHosts(path: relativePath(of: $0), name: group.name.value, hosts: Set(group.hosts))
+        }
+      })
   }
 }

@@ -39,6 +39,7 @@ extension AnsibleInventoryFormat {
         part.stated.formerName = ClusterName(PathName.stem(input.file.name))
       }
       part.stated.uncheckedGroups = cluster.reader.otherControlPlaneGroups
+      part.stated.overlappingGroups = cluster.reader.overlappingControlPlaneGroups
       result.parts.append(part)
       result.problems += cluster.reader.problems
     }

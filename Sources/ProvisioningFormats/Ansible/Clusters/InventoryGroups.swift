@@ -116,6 +116,14 @@ package struct InventoryGroups {
     return isControlPlane(name) && (namesInstaller || !mayBeDatabase)
   }
 
+  /// Returns whether a group looks like a control plane, at least without the last word of its name.
+  static func suggestsControlPlaneVariant(_ name: String, in inventory: Inventory) -> Bool {
+    if suggestsControlPlane(name, in: inventory) { return true }
+    guard !RoleWords.namesOtherProduct(name), let separator = name.lastIndex(where: "-_".contains)
+    else { return false }
+    return suggestsControlPlane(String(name[..<separator]), in: inventory)
+  }
+
   private static func namesDatabaseRole(_ name: String) -> Bool {
     RoleWords.namesOtherProduct(name) || ["replica", "replicas"].contains(name)
   }

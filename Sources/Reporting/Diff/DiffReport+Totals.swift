@@ -1,0 +1,44 @@
+internal import Syntax
+
+extension DiffReport {
+  /// `1 cluster changed, 2 unchanged, no regressions`.
+  var summary: String {
+    guard unreadable.isEmpty else {
+      return "could not compare \(Words.few(unreadable)), because of an input problem"
+    }
+    guard uncompared.isEmpty else {
+      let files = "not compared: \(Words.truncated(uncompared, after: 5))"
+      return entries.contains { $0.isCounted } ? "\(totals); \(files)" : files
+    }
+    return totals
+  }
+
+  private var totals: String {
+    guard !entries.isEmpty else { return "nothing to compare" }
+    let clusters = entries.filter { $0.isCluster && $0.isCounted }
+    let passing = clusters.filter { !$0.isWorse }
+    let guarded = passing.filter { $0.blindSpot == nil }
+    func count(_ failure: Failure) -> Int { clusters.count { $0.failure == failure } }
+    let counts = [
+      (count(.worseFigure), "got worse"), (count(.newFinding), "with a new finding"),
+      (count(.unreplacedValue), "with an unreplaced value"),
+      (guarded.count { !$0.isUnchanged }, "changed"),
+      (guarded.count(where: \.isUnchanged), "unchanged"),
+      (passing.count - guarded.count, "not guarded"),
+    ]
+    var parts = counts.filter { $0.0 > 0 }.enumerated().map { index, part in
+      "\(index == 0 ? Words.counted(part.0, "cluster") : String(part.0)) \(part.1)"
+    }
+    if clusters.isEmpty, entries.contains(where: \.isCluster) {
+      parts.append("no cluster to compare")
+    }
+    let others = entries.filter { !$0.isCluster || !$0.isCounted }.flatMap(\.newFindings).count
+    if others > 0 { parts.append(Words.counted(others, "new finding") + " outside the clusters") }
+    let isAccepted = entries.contains {
+      !$0.suppressed.isEmpty || $0.facts.contains(where: \.isAccepted)
+    }
+    let verdict = isAccepted ? "all regressions accepted" : "no regressions"
+    return (parts + (isWorse || entries.allSatisfy(\.isUnchanged) ? [] : [verdict])).joined(
+      separator: ", ")
+  }
+}
