@@ -133,6 +133,20 @@ package struct Topics: Sendable {
   private static let timings = Topics(
     name: "timings", title: "failover times",
     text: """
+      Keep the default timings unless you need a faster failover: a lease of 15s, a
+      renew deadline of 10s and a retry period of 2s. After a node is lost, a standby
+      controller manager or scheduler then takes over within:
+
+        24 s   if each API server uses only its local etcd member, as with kubeadm
+        39 s   if --etcd-servers lists several members, and the failure takes one
+        69 s   if the standby connects through a load balancer (84 s with both)
+
+      For another limit, haplan chooses the timings and prints the flags:
+
+        haplan check --failover 20s cluster.yaml
+
+      Shorter timings restart a healthy leader sooner when the API is slow.
+
       Leader election
 
       kube-controller-manager and kube-scheduler elect a leader through a Lease, with
@@ -141,37 +155,44 @@ package struct Topics: Sendable {
       P = 2.2 × R (4.4 s), and a request times out after Q = D / 2, or at least 1 s.
 
       A standby counts L from F, the time at which it first reads the last renewal.
-      F is P, unless one machine or failure domain can hold both this leader and
-      etcd's. That read then waits for an etcd election of up to T (1.9 s): F is
+      F is P, unless the failure also takes an etcd member, which may be etcd's
+      leader. That read then waits for an etcd election of up to T (1.9 s): F is
       max(P, T) if T is shorter than Q, and otherwise T + P.
 
         failover after a crash   L - R to F + L + P                      13 to 23.8 s
         old leader steps down    D to R + D + Q after its last renewal   10 to 17 s
-        safety margin            floor(L) - D - R                        3 s
+        margin                   floor(L) - D - R                        3 s
 
       Only kube-scheduler needs the last Q, in which it tries to release its lease.
       With a negative margin, a standby can take over while the old leader is still
-      active. A positive margin does not rule that out, because client-go provides
-      no fencing. The lease duration is stored in whole seconds.
+      active. A positive margin does not rule that out: client-go provides no fencing,
+      and by default the scheduler can outlast its lease by 2 s. The lease duration is
+      stored in whole seconds.
 
       Two more waits can add to a failover:
 
         a dead etcd member   10 s + P      38.2 s in all
         a load balancer      up to 45 s    68.8 s in all (takeoverAfterHang)
 
-      The first applies if --etcd-servers lists several members, and one machine or
-      stated failure domain holds a member and the leader. An API server keeps using
-      a member that lost power for 10 s, and no flag changes that. A complete list is
-      still better, because the API server then outlives any one member. Its price is
-      the slower failover, and that healthy leaders may restart: after the loss of
-      any member unless D is above 10 s, and of etcd's leader unless D is above 18 s.
-      On k3s, a lost lease restarts the whole server, including its etcd member.
+      A wait counts only if the failure causes it, so a crashed process has none. A
+      cluster's figure is the worst time over the loss of one process, machine or
+      failure domain that leaves a standby, and for a domain also a quorum. A machine
+      without a stated domain may share one with etcd, which adds only the election.
 
-      The second applies if the standby connects through the endpoint, as it does
-      with kubespray up to 2.30 and loadbalancer_apiserver. It is shorter if the load
-      balancer closes connections (see API servers). Talos's KubePrism is an exception
-      that haplan does not model: it can pick another node's API server, and drops a
-      silent connection after 30 s.
+      The first wait applies if --etcd-servers lists several members, and the failure
+      takes one of them together with the leader. An API server keeps using a member
+      that lost power for 10 s, and no flag changes that. A complete list is still
+      better, because the API server then outlives any one member. Its price is the
+      slower failover, and that healthy leaders may restart: after the loss of any
+      member unless D is above 10 s, and of etcd's leader unless D is above 18 s. On
+      k3s, a lost lease restarts the whole server, including its etcd member.
+
+      The second applies if the failure takes an API server or a load balancer, and
+      the standby connects through the endpoint. It does on OpenShift, and if the
+      cluster was installed with kubespray up to 2.30 and loadbalancer_apiserver. It
+      is shorter if the load balancer closes connections (see API servers). Talos's
+      KubePrism is an exception that haplan does not model: it can pick another node's
+      API server, and drops a silent connection after 30 s.
 
       To set a limit, pass --failover 10s to plan, check or improve, or require
       controllerTakeover. haplan chooses the longest timings that meet it, in the
@@ -195,7 +216,6 @@ package struct Topics: Sendable {
       An API server has one etcd client for each resource type, which leaves a dead
       member 10 s after its next request. A rarely used type can fail minutes later.
 
-      k3s and RKE2 default to 500 ms and 5,000 ms, and kubespray to 250 and 5,000.
       If the installer is unknown, a config file or a variable that haplan cannot
       read makes these timings unknown.
 
@@ -204,6 +224,18 @@ package struct Topics: Sendable {
       etcd_disk_wal_fsync_duration_seconds if that is longer, and at least to 100.
       Set --election-timeout to 10 times as much. Use the same values, in
       milliseconds, on every member, and keep D above twice the election timeout.
+
+      Installers
+
+      These differ from the defaults. With an installer that haplan does not know, or
+      with kubeadm patches, a limit is not proven until the input shows the lease.
+
+        k3s, RKE2, RKE       etcd 500 and 5,000 ms
+        kubespray, KubeKey   etcd 250 and 5,000 ms, unless kubeadm runs KubeKey's etcd
+        MicroK8s             L = 60 s and D = 30 s; no members are listed
+        OpenShift            L, D and R are 15, 12 and 3 s for the controller manager,
+                             and 137, 107 and 26 s for the scheduler; etcd has 500 and
+                             2,500 ms on Azure and IBM Cloud
 
       Virtual IPs
 

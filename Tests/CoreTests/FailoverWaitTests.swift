@@ -160,6 +160,11 @@ import Testing
 
     let isAssumed = checked.cluster.stated.guesses.contains { $0.value == .currentKubespray }
     #expect(isAssumed == ["", "1.33.0", "1.34.3"].contains(version))
+    // An upgraded cluster keeps its old path, whatever the version.
+    let isNotUpgraded = checked.cluster.stated.guesses.contains {
+      $0.value == .kubesprayNotUpgraded
+    }
+    #expect(isNotUpgraded == (version == "1.35.0"))
   }
 
   // MARK: Unknown facts

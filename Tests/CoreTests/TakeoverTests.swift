@@ -48,7 +48,10 @@ import Testing
   @Test(arguments: [
     ("count: 3", "count: 3", 23.8), ("zones: {a: 3}", "zones: {b: 3}", 23.8),
     // A stated zone also holds a listed member, which adds 10 s and a poll.
-    ("zones: {a: 3}", "zones: {a: 1, b: 2}", 47.95), ("zones: {a: 3}", "count: 3", 33.55),
+    ("zones: {a: 2, b: 1}", "zones: {a: 1, b: 2}", 47.95),
+    ("zones: {a: 2, b: 1}", "count: 3", 33.55),
+    // No standby outlives a zone that holds every replica.
+    ("zones: {a: 3}", "zones: {a: 1, b: 2}", 23.8), ("zones: {a: 3}", "count: 3", 23.8),
   ])
   func `an external etcd delays it only if one failure can take down both leaders`(
     nodes: String, members: String, latest: Double
@@ -174,7 +177,9 @@ import Testing
     ("count: 3", "etcd: {topology: stacked, \(slowFlags)}", 9.75),
     ("count: 3", "etcd: {topology: external, \(slowFlags)}", 0),
     // The members are unknown, so they may be in a node's zone.
-    ("zones: {a: 3}", "etcd: {topology: external, \(slowFlags)}", 9.75),
+    ("zones: {a: 2, b: 1}", "etcd: {topology: external, \(slowFlags)}", 9.75),
+    // No standby outlives a zone that holds them all.
+    ("zones: {a: 3}", "etcd: {topology: external, \(slowFlags)}", 0),
     ("count: 3", "etcd: {topology: stacked, flags: {election-timeout: $TIMEOUT}}", nil),
   ])
   func `a standby waits for an election only if it may lose etcd's leader too`(

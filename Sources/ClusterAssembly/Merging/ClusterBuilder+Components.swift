@@ -104,6 +104,9 @@ extension ClusterBuilder {
     if let missingOrUnknown = meaningOfAbsentEtcdServers(in: invocation, node: node) {
       return EtcdServers(source: missingOrUnknown, span: invocation.anchor, endpoints: [])
     }
+    if management?.tool.defaults?.listsAllMembers == true {
+      return matcher.servers(fromPolicy: Located(.all, anchor), node: node)
+    }
     return matcher.defaultServers(node: node, isRunning: hasLiveOutput)
   }
 
@@ -163,15 +166,19 @@ extension ClusterBuilder {
     documents.firstResult { $0.part.connections[component] }?.value ?? installedPath
   }
 
-  /// Sets the route that kubespray gives the controllers, or records the assumption if its release is unknown.
+  /// Sets the route that the installer gives the controllers. kubespray's depends on the release that installed
+  /// the cluster, which the Kubernetes version can only rule out.
   mutating func resolveInstalledPath(kubernetesVersion: Located<String>?) {
+    if management?.tool.defaults?.connectsToEndpoint == true { installedPath = .endpoint }
     guard let balancer = documents.firstResult(\.part.kubesprayBalancer),
       Component.allCases.contains(where: { $0.electsLeader && statedPath(of: $0) == nil })
     else { return }
 
     let version = kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }
     installedPath = .ofKubespray(installing: version)
-    if installedPath == nil { guesses.append(Located(.currentKubespray, balancer)) }
+    if installedPath == .endpoint { return }
+    guesses.append(
+      Located(installedPath == nil ? .currentKubespray : .kubesprayNotUpgraded, balancer))
   }
 
   /// Returns the target of `--master`, which overrides the kubeconfig: one node's API server, or

@@ -13,6 +13,29 @@ extension ClusterBuilder {
     reconcileRunningFlags()
   }
 
+  /// Puts the installer's leader election timings below the other flags. A command line shows every flag that
+  /// the installer has set, and so gets none.
+  mutating func addInstallerLeases() {
+    guard let leases = management?.tool.defaults?.leases, let format = documents.first?.part.format
+    else { return }
+
+    for (component, timings) in leases.sorted(by: { $0.key < $1.key }) {
+      if flagSets.contains(where: { $0.component == component && $0.isCommandLine }) { continue }
+
+      let flags = LeaderElection.Timing.allCases.map {
+        Flag(
+          name: $0.flag, value: .text("\(timings[$0] / LeaseTimings.second)s"), nameSpan: anchor,
+          valueSpan: anchor,
+          entrySpan: anchor)
+      }
+      flagSets.insert(
+        FlagSet(
+          component: component, flags: flags, style: .derived, anchor: anchor, format: format,
+          isBuiltIn: true),
+        at: 0)
+    }
+  }
+
   private mutating func addDocumentFlagSets() {
     // One kubeadm config applies to the whole cluster, but per-node configs each apply to their own node.
     let soleNodes = documents.map(Self.soleNode)

@@ -72,6 +72,7 @@ struct ClusterBuilder {
 
     noteNodeConflicts()
     noteFlagConflicts()
+    addInstallerLeases()
   }
 
   /// Merges the facts that pass from the documents to the cluster directly.
@@ -338,6 +339,8 @@ extension StatedFacts {
     lacksHeader = lacksHeader || other.lacksHeader
     serverTable = serverTable ?? other.serverTable
     assumesStackedEtcd = assumesStackedEtcd || other.assumesStackedEtcd
+    hasKubeadmSettings = hasKubeadmSettings || other.hasKubeadmSettings
+    kubeadmPatches = kubeadmPatches ?? other.kubeadmPatches
     showsLabels = showsLabels || other.showsLabels
     if let more = other.outages { outages = (outages.take() ?? []) + more }
     if !other.workerNames.isEmpty { workerNames.formUnion(other.workerNames) }

@@ -12,8 +12,12 @@ extension Assumption {
     case .oneListedMember: "each API server lists only one etcd member"
     case .kubePrismStaysLocal:
       "KubePrism uses the node's own API server; if it picks another, a takeover can take 30 s longer"
-    case .currentKubespray:
-      "kubespray is 2.31 or later, so the controller manager and the scheduler do not use `loadbalancer_apiserver`"
+    case .currentKubespray, .kubesprayNotUpgraded:
+      "the cluster was installed with kubespray 2.31 or later, so the controller manager and the scheduler do not "
+        + "use `loadbalancer_apiserver`"
+    case .timingsNotPatched(let directory):
+      "the kubeadm patches in \(directory) do not change the leader election timings"
+    case .upstreamTimings: "the installer keeps the default leader election timings"
     case .nodeCount(let count, let isProvisioned):
       "there \(count == 1 ? "is" : "are") \(Words.counted(count, "control-plane node")) "
         + (isProvisioned ? "(one for each provisioned machine)" : "(as you specified)")

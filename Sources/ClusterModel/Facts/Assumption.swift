@@ -49,8 +49,14 @@ public enum Assumption: Hashable, Sendable {
   case noEtcdKey
   /// An inventory has no etcd group, and its playbooks use an installer's default, so etcd is stacked.
   case noEtcdGroup
-  /// kubespray is 2.31 or later, which does not send the controllers through `loadbalancer_apiserver`.
+  /// The cluster was installed with kubespray 2.31 or later, which does not send the controllers through `loadbalancer_apiserver`.
   case currentKubespray
+  /// The same for a Kubernetes version that only those releases install. An upgrade would have kept the old path.
+  case kubesprayNotUpgraded
+  /// The kubeadm patches in this directory, which haplan does not read, leave the leader election timings alone.
+  case timingsNotPatched(directory: String)
+  /// An installer that haplan does not know keeps the default leader election timings.
+  case upstreamTimings
   /// No file says which datastore several k3s servers use.
   case embeddedEtcd
   /// Endpoints that match no member belong to the first members.

@@ -67,10 +67,14 @@ public enum ManagingTool: String, CaseIterable, Sendable {
 
   /// The effect of a lost lease as a clause, if it goes beyond a restart of that component.
   public var effectOfLostLease: String? {
-    // k3s runs every component in one process. RKE2 runs separate pods.
-    guard self == .k3s else { return nil }
-    return
+    // k3s and MicroK8s run every component in one process. RKE2 runs separate pods.
+    switch self {
+    case .k3s:
       "on k3s, a lost lease restarts the whole server, including its API server and etcd member"
+    case .microK8s:
+      "on MicroK8s, a lost lease restarts kubelite, including its API server and kubelet"
+    default: nil
+    }
   }
 
   /// The way in which it restores a lost quorum, if the procedure has a well-known name.

@@ -74,6 +74,10 @@ public struct StatedFacts: Sendable {
   public var endpointAddress: Located<String>?
   /// The tool that installs the cluster, if the file's format does not identify it.
   public var installer: Installer?
+  /// Whether the input has a kubeadm ClusterConfiguration, which shows every flag that differs from its default.
+  public var hasKubeadmSettings = false
+  /// The directory of the patches that kubeadm applies to the static pods. haplan does not read them.
+  public var kubeadmPatches: String?
   /// The labels of the nodes whose labels the input shows, by node name.
   public var nodeLabels: [String: [String: String]] = [:]
   /// The guesses that the verdict rests on.

@@ -9,10 +9,6 @@ public struct EtcdTiming: Sendable {
 
     /// etcd's own defaults.
     public static let etcd = Defaults(heartbeat: defaultHeartbeat, election: defaultElectionTimeout)
-    /// The defaults of k3s, RKE2 and RKE, which allow for slow disks (k3s pkg/etcd/etcd.go).
-    public static let rancher = Defaults(heartbeat: 500, election: 5_000)
-    /// The defaults of kubespray (roles/etcd_defaults/defaults/main.yml).
-    public static let kubespray = Defaults(heartbeat: 250, election: 5_000)
 
     /// The names and values of the flags that set these timings.
     public var flags: [(String, String)] {

@@ -45,7 +45,7 @@ enum ExplorerData {
       "voters": numbers(model.voters), "quorum": .integer(assessment.cluster.etcd.quorum),
       "masks": .list(model.masks.map { numbers([$0.event, $0.when]) }),
       "worstCase": model.worstCase.map(worstCase), "rows": .list(rows),
-      "timeline": .list(assessment.timelineEvents.map { timelineEvent($0, events) }),
+      "timeline": .list(assessment.conditionalTimelineEvents.map { timelineEvent($0, events) }),
     ]
     // Without `<`, no name can end the block or start a comment.
     let json = String(decoding: data.render(isCompact: true), as: UTF8.self)
@@ -120,8 +120,12 @@ enum ExplorerData {
     let triggers = event.triggers.filter { events[$0.element.label] != nil }.map {
       numbers(([$0.element] + $0.unless).compactMap { events[$0.label] })
     }
+    let conditions = event.conditions.map { elements, isMet -> JSONValue in
+      ["any": numbers(elements.compactMap { events[$0.label] }.sorted()), "met": .boolean(isMet)]
+    }
     return [
       "cells": .texts(event.cells.map(Visible.text)), "triggers": .list(triggers),
+      "conditions": .list(conditions),
       "errors": event.kind.endsClientErrors ? .text(event.time.clientErrorSentence) : nil,
     ]
   }

@@ -262,8 +262,9 @@
     createTimeline(holds) {
       const before = simulate(this.model, []).holds;
       const isDown = (event, state) => state[this.byEvent.get(event).down];
-      const events = this.model.timeline.filter((one) => one.triggers.some(([event, ...unless]) =>
-        isDown(event, holds) && !isDown(event, before) && !unless.some((other) => isDown(other, holds))));
+      const isLost = (event) => isDown(event, holds) && !isDown(event, before);
+      const events = this.model.timeline.filter((one) => one.conditions.every(({ any, met }) => any.some(isLost) === met) &&
+        one.triggers.some(([event, ...unless]) => isLost(event) && !unless.some((other) => isDown(other, holds))));
       if (!events.length) return [];
       const rows = events.map(({ cells: [time, text, setting] }) =>
         create("tr", "", create("td", "", time), create("td", "", text, create("small", "", setting))));

@@ -73,6 +73,30 @@ extension FailoverModel {
     latestSeconds(of: component, with: [timings]) <= Double(limit) / 1e9
   }
 
+  /// Returns the reason why timings that `leaseChoice` chose have a longer lease than the default, as a clause; `nil`
+  /// if they do not.
+  package func reasonForLongLease(in timings: LeaseTimings, of components: [Component]) -> String? {
+    let standard = LeaseTimings.standard
+    guard timings.lease > standard.lease else { return nil }
+
+    let start =
+      "the proposed lease (\(GoDuration.format(timings.lease))) is longer than the default of \(GoDuration.format(standard.lease))"
+    let longestStall = worstCase.stalls(of: components).max {
+      $0.safeRenewSeconds < $1.safeRenewSeconds
+    }
+    guard let longestStall,
+      longestStall.safeRenewSeconds * LeaseTimings.second >= timings.renewDeadline
+    else {
+      return
+        "\(start), because the limit allows it, and a leader then outlasts a longer outage of the API"
+    }
+
+    let saving =
+      timings.retryPeriod < standard.retryPeriod
+      ? "; the shorter retry period saves more time than that adds" : ""
+    return "\(start), because \(longestStall.reason)\(saving)"
+  }
+
   /// Returns the guess without which a limit in nanoseconds is not met, if there is one.
   func gap(toMeet limit: Int64) -> EvidenceGap? {
     let model = worstCase
@@ -88,7 +112,7 @@ extension FailoverModel {
   }
 
   private func latestSeconds(of component: Component, with replicas: [LeaseTimings]) -> Double {
-    TakeoverTimes.latestSeconds(of: replicas, after: waits(of: component)) ?? .infinity
+    TakeoverTimes.latestSeconds(of: replicas, afterAnyOf: possibleWaits(of: component)) ?? .infinity
   }
 
   // MARK: Candidates
@@ -97,7 +121,7 @@ extension FailoverModel {
   private func longestTimings(for components: [Component], within limit: Int64) -> LeaseTimings? {
     guard elections != nil else { return nil }
 
-    let componentWaits = components.map(waits)
+    let componentWaits = components.flatMap(possibleWaits)
     return candidates(for: components).first { timings in
       componentWaits.allSatisfy { waits in
         let seconds = TakeoverTimes.latestSeconds(of: [timings], after: waits) ?? .infinity

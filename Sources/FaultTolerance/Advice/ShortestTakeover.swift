@@ -50,7 +50,7 @@ package struct ShortestTakeover: Sendable, Equatable {
     guard assessment.cluster.managingTool == .kubespray else {
       return "\(step) (`connectsTo: local`)"
     }
-    return "\(step), as kubespray does since 2.31"
+    return "\(step), as in a cluster that was installed with kubespray 2.31 or later"
   }
 
   private static func step(shortening stall: Stall, in cluster: Cluster) -> String? {

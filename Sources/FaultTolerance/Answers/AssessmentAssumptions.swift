@@ -86,8 +86,24 @@ extension Assessment {
     guard cluster.stated.requirements?.controllerTakeover != nil else { return assumptions }
 
     if failover.guesses.contains(.oneListedMember) { assumptions.append(.oneListedMember) }
+    assumptions += Component.electing.compactMap(assumedDefaultTimings).uniqued
     if cluster.managingTool == .talos { assumptions.append(.kubePrismStaysLocal) }
     return assumptions
+  }
+
+  /// Returns the assumption behind a component's default timings, if something that haplan cannot read may set others.
+  func assumedDefaultTimings(of component: Component) -> Assumption? {
+    let replicas = cluster.invocations(of: component)
+    let areShown =
+      !replicas.isEmpty
+      && replicas.allSatisfy { replica in
+        LeaderElection(replica).lease.isStated
+          || replica.layers.contains { cluster.flagSets[$0].isCommandLine }
+      }
+    guard !areShown, replicaTimings(of: component) != nil else { return nil }
+
+    if let patches = cluster.stated.kubeadmPatches { return .timingsNotPatched(directory: patches) }
+    return cluster.installerDefaults == nil ? .upstreamTimings : nil
   }
 
   /// Every assumption on which the result of a requirement may rest.

@@ -1,11 +1,10 @@
 package import ClusterModel
 
 extension Assessment {
-  /// Returns the time from a leader's crash until a standby controller manager or scheduler takes
-  /// over.
+  /// Returns the time from the loss of a leader until a standby controller manager or scheduler takes over.
   ///
-  /// The worst case includes every wait of `FailoverModel`. The mean does not, and requires a known
-  /// number of replicas with identical timings.
+  /// The worst case is that of the slowest single failure that leaves a standby. The mean has no waits, and
+  /// requires a known number of replicas with identical timings.
   ///
   /// The time is unknown if there is one replica, if the flags are unknown, invalid or disable leader
   /// election, or if it depends on an unknown timing of etcd.
@@ -14,6 +13,13 @@ extension Assessment {
     guard !model.hasUnknownWait else { return .unknown }
 
     return takeover(of: component, after: model.waits(of: component))
+  }
+
+  /// Returns the takeover time after a failure that causes these waits.
+  func takeover(of component: Component, waitingFor waits: Set<Wait>) -> FailoverTime {
+    let model = failover
+    let isElectionUnknown = waits.contains(.etcdElection) && model.elections == nil
+    return isElectionUnknown ? .unknown : takeover(of: component, after: model.durations(of: waits))
   }
 
   /// Returns the takeover time if these waits delay the standbys.
@@ -41,7 +47,12 @@ extension Assessment {
 
   /// The waits that make the takeover of this component longer than its lease timings do.
   package func effectiveWaits(of component: Component) -> TakeoverWaits {
-    var waits = failover.waits(of: component)
+    effective(failover.waits(of: component), for: component)
+  }
+
+  /// Returns the waits without an election that adds nothing to the takeover time.
+  func effective(_ allWaits: TakeoverWaits, for component: Component) -> TakeoverWaits {
+    var waits = allWaits
     var withoutElection = waits
     withoutElection.etcdElection = 0
 
@@ -53,9 +64,13 @@ extension Assessment {
   }
 
   /// Returns the timings of each replica, or `nil` unless all are known to elect a leader with known timings.
-  func replicaTimings(of component: Component) -> [LeaseTimings]? {
+  package func replicaTimings(of component: Component) -> [LeaseTimings]? {
     let invocations = representativeInvocations(of: component) ?? cluster.invocations(of: component)
-    guard component.electsLeader, !invocations.isEmpty else { return nil }
+    guard component.electsLeader else { return nil }
+
+    if invocations.isEmpty {
+      return cluster.isKnownToHaveDefaultFlags(component) ? [.standard] : nil
+    }
 
     let timings = invocations.map(LeaderElection.init).compactMap { election in
       election.elect.value == true ? election.timings : nil

@@ -44,7 +44,7 @@ extension EvidenceGap {
       .etcdTopology,
       .evenSpread(_, ofNamedMachines: false),
       .sharedLeaseFlags, .secondsWithoutUnit, .keyIsRequirement, .existingBalancer, .layer2Network,
-      .dumpIsCurrent, .oneInventory, .kubePrismStaysLocal:
+      .dumpIsCurrent, .oneInventory, .kubePrismStaysLocal, .kubesprayNotUpgraded:
       return nil
     case .allEtcdEndpoints where isSpec, .noLocalEtcdMember where isSpec,
       .noLocalAPIServer where isSpec, .sharedAddress where cluster.listsBalancers:
@@ -94,6 +94,10 @@ extension EvidenceGap {
     case .forwardedEndpoint:
       (reach, step) = (.clientAccess, "use the load balancers' port in the endpoint")
     case .sameLeaseTimings: (reach, step) = (.takeover, "add the manifests of the other nodes")
+    case .timingsNotPatched, .upstreamTimings:
+      (reach, step) = (
+        .takeover, "add the manifests or flags of the controller manager and the scheduler"
+      )
     case .oneListedMember:
       (reach, step) = (.slowerTakeover, "add the file that sets the value of --etcd-servers")
     case .currentKubespray:

@@ -269,6 +269,14 @@ extension Assessment {
     let outcome = RequirementOutcome(
       kind: .takeover(limit: limit.value, latest: latest), status: status, span: limit.span)
 
+    // A patch is as likely to shorten the default timings as to lengthen them.
+    let reasonsForSlowness = outcome.slowComponents.map(assumedDefaultTimings)
+    if case .timingsNotPatched(let directory)?? = reasonsForSlowness.first,
+      !reasonsForSlowness.contains(nil),
+      let gap = EvidenceGap(.timingsNotPatched(directory: directory), in: cluster)
+    {
+      return outcome.unproven(because: .gap(gap))
+    }
     guard outcome.status == .met else { return outcome }
 
     // The times prove nothing if some are assumed, or if a component may not start at all.

@@ -5,7 +5,8 @@ internal import Syntax
 package struct RedundancyGains {
   /// Whether the API servers list several etcd members for the first time.
   package let hasLongerLists: Bool
-  /// Whether the controllers run in more failure domains, one of which they can then outlive.
+  /// Whether the nodes or the etcd members are in more failure domains, or there are more members. The cluster can
+  /// then survive the loss of a domain that holds both.
   private let hasMoreDomains: Bool
   /// Whether a load balancer or VIP takes the place of a direct connection.
   private let hasNewEndpoint: Bool
@@ -15,9 +16,11 @@ package struct RedundancyGains {
   package init(from base: Assessment, to head: Assessment) {
     let (before, after) = (base.cluster, head.cluster)
     hasLongerLists = !base.failover.listsSeveralMembers && head.failover.listsSeveralMembers
-    hasMoreDomains = before.levels.contains {
-      after.nodeDomainCount(at: $0) > before.nodeDomainCount(at: $0)
-    }
+    hasMoreDomains =
+      after.etcd.voters.count > before.etcd.voters.count
+      || before.levels.contains { level in
+        zip(before.domainCounts(at: level), after.domainCounts(at: level)).contains { $0 < $1 }
+      }
 
     // An endpoint that stays the same had a load balancer all along, even if no file showed it.
     let hosts = [before, after].map { $0.endpoint.map { HostName.addressKey($0.value) } }
@@ -55,7 +58,11 @@ package struct RedundancyGains {
 extension Cluster {
   fileprivate var sharedBalancerCount: Int { balancers.count { $0.kind != .nodeLocal } }
 
-  fileprivate func nodeDomainCount(at level: String) -> Int {
-    Set(controlPlaneNodes.flatMap(\.domains).filter { $0.level == level }.flatMap(\.names)).count
+  /// Returns the number of failure domains that hold a control-plane node, and of those that hold a member.
+  fileprivate func domainCounts(at level: String) -> [Int] {
+    let ofMembers = etcd.voters.flatMap { places($0.domains, on: $0.node) }
+    return [controlPlaneNodes.flatMap(\.domains), ofMembers].map { domains in
+      Set(domains.filter { $0.level == level }.flatMap(\.names)).count
+    }
   }
 }

@@ -147,13 +147,18 @@ extension Cluster {
 
   // MARK: Installer
 
-  /// Drops the installer's timings for etcd, and the path to the API that it gives the controllers. A flag
+  /// Drops the installer's timings, and the path to the API that it gives the controllers. A flag
   /// with another value is the user's own, and stays.
   fileprivate func withoutInstaller(unknownTo other: Cluster) -> Cluster? {
     let isInstallerNew = managingTool != nil && other.managingTool == nil
+    let otherGuesses = other.stated.guesses.map(\.value)
+    // Upgrading Kubernetes changes no path, so a version that implies one says nothing about the other revision.
+    let isPathFromVersion =
+      !formats.contains(.haplan) && otherGuesses.contains(.kubesprayNotUpgraded)
     let isPathNew =
-      isInstallerNew && managingTool == .kubespray
-      || other.stated.guesses.contains { $0.value == .currentKubespray }
+      isInstallerNew
+      && (managingTool == .kubespray || installerDefaults?.connectsToEndpoint == true)
+      || otherGuesses.contains(.currentKubespray) || isPathFromVersion
     var reduced = self
 
     if isInstallerNew, let installed = etcdDefaultsOfInstaller {
@@ -167,6 +172,12 @@ extension Cluster {
           return timing.heartbeat.value == installed.heartbeat
             && timing.election.value == installed.election
         }
+      }
+    }
+
+    for (component, installed) in isInstallerNew ? installerDefaults?.leases ?? [:] : [:] {
+      reduced = reduced.setting(Remedy.flags(.standard), of: component) {
+        LeaderElection($0).timings == installed
       }
     }
 

@@ -45,7 +45,7 @@ extension Assessment {
   /// The `memberTimeout`, if every API server is known to list another etcd member to switch to.
   private var etcdEndpointFailover: FailoverTime {
     let lists = cluster.apiServers.map(\.servers)
-    guard cluster.isControlPlaneComplete, !lists.isEmpty,
+    guard cluster.isControlPlaneComplete, cluster.apiServersListMembers, !lists.isEmpty,
       lists.allSatisfy({ $0.members.count > 1 })
     else { return .unknown }
     for list in lists {
@@ -88,13 +88,20 @@ extension Assessment {
 
     // Any controller manager may be the leader, so all must have the same settings.
     let managers = cluster.invocations(of: .controllerManager)
-    let gracePeriods = managers.map { graceSeconds(of: $0, default: defaultGrace) }
+    let hasDefaults = cluster.isKnownToHaveDefaultFlags(.controllerManager)
+    let gracePeriods =
+      hasDefaults
+      ? [defaultGrace.map(Double.init)]
+      : managers.map { graceSeconds(of: $0, default: defaultGrace) }
     // A grace period below the renewal interval runs out even on a healthy node.
     guard let grace = commonValue(gracePeriods), grace >= renewInterval else { return .unknown }
+    let defaultPeriod = 5.0
     let monitorPeriods = managers.map {
-      Self.seconds(ofFlag: "node-monitor-period", in: $0, default: 5)
+      Self.seconds(ofFlag: "node-monitor-period", in: $0, default: defaultPeriod)
     }
-    guard let monitorPeriod = commonValue(monitorPeriods) else { return .unknown }
+    guard let monitorPeriod = hasDefaults ? defaultPeriod : commonValue(monitorPeriods) else {
+      return .unknown
+    }
 
     // The grace period starts at the last renewal, up to one interval before the failure. The
     // controller manager notices its end at the next check, up to one monitor period later.

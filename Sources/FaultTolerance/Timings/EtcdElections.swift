@@ -48,12 +48,9 @@ extension Cluster {
 
   /// The timings that the installer gives etcd; `nil` if it is unknown, or sets none.
   var etcdDefaultsOfInstaller: EtcdTiming.Defaults? {
-    switch managingTool {
     // k3s and RKE2 configure only their embedded etcd.
-    case .k3s, .rke2: etcd.topology?.value == .external ? nil : .rancher
-    case .kubespray: .kubespray
-    default: formats.contains(.rke) ? .rancher : nil
-    }
+    let isForeign = [.k3s, .rke2].contains(managingTool) && etcd.topology?.value == .external
+    return isForeign ? nil : installerDefaults?.etcd
   }
 
   /// Returns the timings that apply to a member unless its flags set them: etcd's or the installer's.

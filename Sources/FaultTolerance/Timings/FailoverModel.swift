@@ -69,29 +69,49 @@ package struct FailoverModel {
 
   // MARK: Waits
 
-  /// Returns what can delay a standby of this component. An election of unknown length counts as none.
+  /// Returns the lengths of these waits. An election of unknown length counts as none.
+  func durations(of waits: Set<Wait>) -> TakeoverWaits {
+    TakeoverWaits(
+      etcdElection: waits.contains(.etcdElection) ? electionSeconds : 0,
+      includesDeadMember: waits.contains(.deadMember),
+      loadBalancer: waits.contains(.loadBalancer) ? assessment.reconnectionSeconds : 0)
+  }
+
+  /// Returns the waits after each kind of single failure that leaves a standby of this component.
+  func possibleWaits(of component: Component) -> [TakeoverWaits] {
+    WaitCauses(for: component, in: self).afterSingleFailures.map(durations)
+  }
+
+  /// Returns the waits after the single failure that delays a standby of this component the most.
   package func waits(of component: Component) -> TakeoverWaits {
-    var waits = TakeoverWaits()
-    let sharedFailure = cluster.failureSharedWithEtcd
+    let possible = possibleWaits(of: component)
+    if possible.count == 1 { return possible[0] }
 
-    // One failure may take down etcd's leader together with the component's.
-    if sharedFailure != .none { waits.etcdElection = electionSeconds }
-
-    // The standby's API server keeps sending requests to that member if it lists it. This wait
-    // counts only if the input states the shared failure.
-    waits.includesDeadMember = listsSeveralMembers && sharedFailure == .stated
-
-    if componentsUsingEndpoint.contains(component) {
-      waits.loadBalancer = assessment.reconnectionSeconds
+    // A short election may add nothing to the time, so it breaks a tie.
+    let replicas = assessment.replicaTimings(of: component).flatMap {
+      $0.contains(where: \.isRefused) ? nil : $0
     }
-    return waits
+    func rank(_ waits: TakeoverWaits) -> (Double, Double) {
+      (
+        TakeoverTimes.latestSeconds(of: replicas ?? [.standard], after: waits) ?? 0,
+        waits.etcdElection
+      )
+    }
+    return possible.max { rank($0) < rank($1) } ?? TakeoverWaits()
   }
 
   /// The longest time for which etcd has no leader; zero if that is unknown.
   var electionSeconds: Double { elections?.map(\.latestSeconds).max() ?? 0 }
 
   /// Whether a standby may wait for an etcd election of unknown length.
-  var hasUnknownWait: Bool { elections == nil && cluster.failureSharedWithEtcd != .none }
+  var hasUnknownWait: Bool {
+    elections == nil
+      && Component.electing.contains { component in
+        WaitCauses(for: component, in: self).afterSingleFailures.contains {
+          $0.contains(.etcdElection)
+        }
+      }
+  }
 
   // MARK: Stalls
 
@@ -170,59 +190,13 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// The evidence that one machine or failure domain holds both an etcd member and a controller.
-  fileprivate enum SharedFailure {
-    case none
-    /// One side has a failure domain, and the other may be in it too.
-    case possible
-    case stated
-  }
-
-  /// The evidence that one failure can take down both a voting etcd member and a controller manager
-  /// or scheduler, whose standby then has to wait for etcd too.
-  fileprivate var failureSharedWithEtcd: SharedFailure {
-    // Unless etcd is known to be external, a member is assumed to be on a controller's node.
-    guard placement(of: etcd) == .external else { return .stated }
-
-    let controllerNodes = (controllerManagers + schedulers).map(\.node).uniqued
-    let sharesNode = etcd.voters.contains { $0.node != nil && controllerNodes.contains($0.node) }
-    if sharesNode { return .stated }
-
-    // Unknown members count as one member whose failure domains are unknown.
-    let domainsOfEachMember: [[FailureDomain]] =
-      etcd.voters.isEmpty ? [[]] : etcd.voters.map { places($0.domains, on: $0.node) }
-
-    var strongestEvidence = SharedFailure.none
-    for node in controllerNodes {
-      let nodeDomains = places([], on: node)
-      for memberDomains in domainsOfEachMember {
-        let evidence = Self.sharedFailure(nodeDomains, memberDomains)
-        if evidence == .stated { return .stated }
-        if evidence == .possible { strongestEvidence = .possible }
-      }
-    }
-    return strongestEvidence
-  }
-
-  /// Returns the evidence that two machines are in one failure domain.
-  private static func sharedFailure(_ first: [FailureDomain], _ second: [FailureDomain])
-    -> SharedFailure
-  {
-    var evidence = SharedFailure.none
-    for level in (first + second).map(\.level) {
-      let firstNames = first.filter { $0.level == level }.flatMap(\.names)
-      let secondNames = second.filter { $0.level == level }.flatMap(\.names)
-
-      if firstNames.contains(where: secondNames.contains) { return .stated }
-      // A machine without a domain of this type may be in the same one as the other machine.
-      if firstNames.isEmpty || secondNames.isEmpty { evidence = .possible }
-    }
-    return evidence
-  }
+  /// Whether the API servers connect to members at all. One of MicroK8s has a single socket, behind which dqlite
+  /// reaches the other nodes.
+  var apiServersListMembers: Bool { managingTool != .microK8s }
 
   /// The etcd endpoints of each API server, or those that all share if the nodes are unknown.
-  fileprivate var etcdServerLists: [EtcdServers] {
-    guard stated.otherDatastore == nil else { return [] }
+  var etcdServerLists: [EtcdServers] {
+    guard stated.otherDatastore == nil, apiServersListMembers else { return [] }
     if let commonAPIServer { return [commonAPIServer.servers] }
     return apiServers.map(\.servers)
   }

@@ -3,7 +3,7 @@ package struct FailoverTime: Sendable, Hashable {
   package var earliestSeconds: Double?
   package var meanSeconds: Double?
   package var latestSeconds: Double?
-  /// The safety margin against two active leaders: ⌊lease⌋ − renew deadline − retry period.
+  /// The gap between two leaders that stop on time: ⌊lease⌋ − renew deadline − retry period.
   package var marginSeconds: Double?
   /// Whether nothing ends it but the repair of the failure.
   package var isUnbounded = false

@@ -46,6 +46,13 @@ struct TakeoverTimes: Hashable {
     return (latest * nanosecondsPerSecond).rounded() / nanosecondsPerSecond
   }
 
+  /// Returns the worst case over several failures, each with its own waits.
+  static func latestSeconds(of replicas: [LeaseTimings], afterAnyOf waits: [TakeoverWaits])
+    -> Double?
+  {
+    waits.compactMap { latestSeconds(of: replicas, after: $0) }.max()
+  }
+
   /// Returns the most seconds that a standby adds to the lease. In order, it waits until it has read the
   /// leader's last renewal, for the lease itself, and for its next poll. A dead etcd member or a load
   /// balancer in its path delays those requests further.

@@ -1,84 +1,6 @@
 internal import ClusterModel
 internal import Syntax
 
-/// One step in the control plane's reaction to a failure.
-package struct TimelineEvent: Sendable {
-  /// The kinds of event. The raw values appear in the JSON output.
-  package enum Kind: String, CaseIterable, Sendable {
-    case etcdElection = "etcd-election"
-    case vipMoves = "vip-moves"
-    case backendDropped = "backend-dropped"
-    case backendKept = "backend-kept"
-    case memberDropped = "etcd-member-dropped"
-    case connectionsTimeOut = "connections-time-out"
-    case controllerManagerTakeover = "controller-manager-takeover"
-    case schedulerTakeover = "scheduler-takeover"
-    case nodeNotReady = "node-not-ready"
-    case podsEvicted = "pods-evicted"
-
-    /// Whether requests can fail until the event.
-    package var endsClientErrors: Bool {
-      [
-        .etcdElection, .vipMoves, .backendDropped, .backendKept, .memberDropped,
-        .connectionsTimeOut,
-      ].contains(self)
-    }
-  }
-
-  /// An event happens if `element` goes down while none of `unless` is.
-  package typealias Trigger = (element: Element, unless: [Element])
-
-  package let kind: Kind
-  /// The time from the failure to the event.
-  package let time: FailoverTime
-  /// The setting that determines the time, or else the reason why it is unknown or unbounded.
-  package let setting: String
-  /// Whether the setting is a default rather than in the input.
-  package let isDefault: Bool
-  package let triggers: [Trigger]
-  /// Whether the time is unknown for lack of a load balancer's config.
-  package var needsBalancerConfig = false
-  /// Whether a healthy controller manager or scheduler may lose its lease before the event, and restart.
-  package var mayRestartLeaders = false
-
-  static let sourcesHint = "list its config under `sources`"
-}
-
-extension TimelineEvent {
-  /// A description of the setting that determines the time of an event.
-  struct Setting {
-    var text: String
-    /// Whether the setting is a default rather than in the input.
-    let isDefault: Bool
-  }
-
-  /// Creates an event that shows `setting` if its time is known, and `reasonIfUnknown` otherwise.
-  init(
-    _ kind: Kind, time: FailoverTime, setting: Setting, reasonIfUnknown: String,
-    triggers: [Trigger]
-  ) {
-    let isKnown = time.latestSeconds != nil
-    self.init(
-      kind: kind, time: time, setting: isKnown ? setting.text : reasonIfUnknown,
-      isDefault: isKnown && setting.isDefault, triggers: triggers)
-  }
-
-  /// Returns whether a failure causes the event, given the elements that are down before and after it.
-  fileprivate func isTriggered(downBefore: Set<Element>, downAfter: Set<Element>) -> Bool {
-    triggers.contains { trigger in
-      let goesDown = downAfter.contains(trigger.element) && !downBefore.contains(trigger.element)
-      return goesDown && downAfter.isDisjoint(with: trigger.unless)
-    }
-  }
-
-  /// The position in a timeline: by latest time, and then by kind.
-  fileprivate var sortKey: (seconds: Double, kindIndex: Int) {
-    // An unknown time comes after every known one, and an unbounded one after that.
-    let secondsIfNotKnown: Double = time.isUnbounded ? .infinity : .greatestFiniteMagnitude
-    return (time.latestSeconds ?? secondsIfNotKnown, Kind.allCases.firstIndex(of: kind) ?? 0)
-  }
-}
-
 extension Assessment {
   /// Returns the events that follow a failure, earliest first; none unless the control plane stays up.
   package func timeline(afterFailing elements: [Element]) -> [TimelineEvent] {
@@ -90,7 +12,7 @@ extension Assessment {
     let isSurvived = failures.map { afterFailing($0)[.controlPlane] == .works }
     guard isSurvived.contains(true) else { return failures.map { _ in [] } }
 
-    let possibleEvents = timelineEvents
+    let possibleEvents = conditionalTimelineEvents
 
     // Elements that are already down trigger nothing. One call finds them too, from the same model.
     let alreadyGone = Array(now?.gone ?? [])
@@ -104,13 +26,52 @@ extension Assessment {
     }
   }
 
-  /// Every event that some failure can cause, earliest first, then those of unknown time, and unbounded ones last.
+  /// Every event that some failure can cause, with its time after the worst single failure. They are sorted as in
+  /// a timeline: earliest first, then those of unknown time, and unbounded ones last.
   package var timelineEvents: [TimelineEvent] {
+    events { component in
+      [Takeover(time: takeover(of: component), waits: effectiveWaits(of: component))]
+    }
+  }
+
+  /// The same, with a takeover and the events after it once for each combination of waits. A failure meets the
+  /// conditions of exactly one.
+  package var conditionalTimelineEvents: [TimelineEvent] { events(takeovers: takeoversByFailure) }
+
+  /// The takeover of a component after the failures that meet some conditions.
+  private struct Takeover {
+    let time: FailoverTime
+    let waits: TakeoverWaits
+    var conditions: [TimelineEvent.Condition] = []
+  }
+
+  private func takeoversByFailure(of component: Component) -> [Takeover] {
+    let model = failover
+    let causes = WaitCauses(for: component, in: model).elements
+    let combinations = Wait.allCases.filter(causes.keys.contains).reduce([Set<Wait>()]) {
+      combinations, wait in
+      combinations + combinations.map { $0.union([wait]) }
+    }
+
+    return combinations.map { waits in
+      Takeover(
+        time: takeover(of: component, waitingFor: waits),
+        waits: effective(model.durations(of: waits), for: component),
+        conditions: Wait.allCases.compactMap { wait in
+          causes[wait].map { ($0, waits.contains(wait)) }
+        })
+    }
+  }
+
+  private func events(takeovers: (Component) -> [Takeover]) -> [TimelineEvent] {
+    let ofControllerManager = takeovers(.controllerManager)
+
     var events = [electionEvent, memberEvent]
     events += vipEvents
     events += backendEvents
-    events += Component.electing.map(takeoverEvent)
-    events += nodeEvents
+    events += ofControllerManager.map { takeoverEvent(.controllerManager, $0) }
+    events += takeovers(.scheduler).map { takeoverEvent(.scheduler, $0) }
+    events += nodeEvents(after: ofControllerManager)
 
     // An event without a trigger cannot happen in this cluster.
     let possibleEvents = events.filter { !$0.triggers.isEmpty }
@@ -152,7 +113,8 @@ extension Assessment {
   /// The event in which API servers stop using a failed etcd member. Until then, an API server that
   /// lists several members spreads its requests over all of them.
   private var memberEvent: TimelineEvent {
-    let longLists = cluster.apiServers.map(\.servers.members).filter { $0.count > 1 }
+    let servers = cluster.apiServersListMembers ? cluster.apiServers : []
+    let longLists = servers.map(\.servers.members).filter { $0.count > 1 }
     let memberIndices = longLists.flatMap(\.self).uniqued
     let members = memberIndices.map { Element(.etcdMember, cluster.etcd.members[$0].name) }
 
@@ -164,12 +126,12 @@ extension Assessment {
   }
 
   /// Returns the event in which a standby controller manager or scheduler becomes the leader.
-  private func takeoverEvent(_ component: Component) -> TimelineEvent {
+  private func takeoverEvent(_ component: Component, _ takeover: Takeover) -> TimelineEvent {
     var leaseSetting = setting(
       ofFlag: LeaderElection.Timing.lease.flag, of: component, default: "15s")
 
     // The lease alone does not explain the time if the standby has to wait before it can read it.
-    let waits = effectiveWaits(of: component)
+    let waits = takeover.waits
     var delays: [String] = []
     if waits.etcdElection > 0 { delays.append("any etcd election") }
     if waits.includesDeadMember {
@@ -178,11 +140,13 @@ extension Assessment {
     if waits.loadBalancer > 0 { delays.append("reconnecting through the load balancer") }
     if !delays.isEmpty { leaseSetting.text = "\(Words.listed(delays)), plus \(leaseSetting.text)" }
 
-    return TimelineEvent(
+    var event = TimelineEvent(
       component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover,
-      time: takeover(of: component), setting: leaseSetting,
+      time: takeover.time, setting: leaseSetting,
       reasonIfUnknown: reasonForUnknownTakeover(of: component),
       triggers: triggers(onLossOf: elements(of: component.failureClass)))
+    event.conditions = takeover.conditions
+    return event
   }
 
   /// Returns the explanation to show if the takeover time of a component is unknown.
@@ -199,15 +163,22 @@ extension Assessment {
   }
 
   /// The events that follow the loss of a control-plane node, or of a worker that runs a webhook.
-  private var nodeEvents: [TimelineEvent] {
+  private func nodeEvents(after takeovers: [Takeover]) -> [TimelineEvent] {
     let nodeIndices = cluster.nodes.indices.filter(cluster.isControlPlaneNode)
     let controlPlaneNodes = nodeIndices.map { Element(.node, cluster.nodes[$0].name) }
     let webhookWorkers = workers.filter(runsWebhook)
 
     // If the node ran the leading controller manager, the next leader starts the grace period anew.
-    let afterNodeLoss = notReadyAndEvictionEvents(
-      takeoverSeconds: takeover(of: .controllerManager).latestSeconds,
-      triggers: triggers(onLossOf: controlPlaneNodes))
+    let afterNodeLoss = takeovers.flatMap { takeover in
+      let events = notReadyAndEvictionEvents(
+        takeoverSeconds: takeover.time.latestSeconds,
+        triggers: triggers(onLossOf: controlPlaneNodes))
+      return events.map { event in
+        var event = event
+        event.conditions = takeover.conditions
+        return event
+      }
+    }
 
     // A worker's loss causes no takeover. If a control-plane node is down too, the events above apply.
     let afterWorkerLoss = notReadyAndEvictionEvents(
@@ -259,20 +230,5 @@ extension Assessment {
         .podsEvicted, time: evictionTime, setting: tolerationSetting, reasonIfUnknown: reason,
         triggers: triggers),
     ]
-  }
-}
-
-extension [TimelineEvent] {
-  /// The time for which requests can fail if every event happens; `nil` if none makes them fail.
-  package var clientErrors: FailoverTime? {
-    let times = filter(\.kind.endsClientErrors).map(\.time)
-    guard !times.isEmpty else { return nil }
-    if times.contains(.unbounded) { return .unbounded }
-
-    // Requests can fail until the last event, so even the best case is that of the slowest one.
-    var duration = FailoverTime.covering(times)
-    let isKnown = duration.latestSeconds != nil
-    duration.earliestSeconds = isKnown ? times.compactMap(\.earliestSeconds).max() : nil
-    return duration
   }
 }

@@ -49,6 +49,12 @@ package struct ComponentFlags: Sendable {
       result.shared[component] =
         common + cluster.defaultsUnlikeInstaller(of: component).filter { !names.contains($0.key) }
     }
+
+    // A kubeadm config shows that a component has the default timings. A spec without nodes needs a flag for that.
+    guard cluster.stated.kubeadmPatches == nil else { return result }
+    for component in Component.electing where cluster.isKnownToHaveDefaultFlags(component) {
+      result.shared[component] = [(LeaderElection.electFlag, "true")]
+    }
     return result
   }
 

@@ -15,7 +15,7 @@ package enum K3sDefaults {
       set(.controllerManager, span, []), set(.scheduler, span, []),
       FlagSet.derivedMember(
         format: .k3s, tool: "k3s/RKE2", at: span,
-        known: EtcdTiming.Defaults.rancher.flags
+        known: InstallerDefaults.rancher.etcdFlags
           + (startsNewCluster ? [("initial-cluster-state", "new")] : [])),
     ]
   }

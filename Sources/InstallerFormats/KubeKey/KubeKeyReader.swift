@@ -171,6 +171,7 @@ extension KubeKeyReader {
     list.addNodes(to: &part, facts: facts, statedAt: place)
     part.etcdAnchor = groups.entry("etcd")?.key.span ?? part.anchor
     list.addMembers(to: &part, statedAt: etcd)
+    addEtcdDefaults()
   }
 
   /// Assigns a role to the hosts of a group and its subgroups. A host that appears only in a group
@@ -215,8 +216,16 @@ extension KubeKeyReader {
     default:
       list.addMembers(to: &part, statedAt: place)
       part.endpointPolicy = Located(.all, place ?? part.anchor)
+      addEtcdDefaults()
     }
     readTimings(settings)
+  }
+
+  /// Adds the timings of the etcd units that KubeKey writes.
+  private mutating func addEtcdDefaults() {
+    part.addDerived(
+      .etcd, InstallerDefaults.kubeKey.etcdFlags, at: part.etcdAnchor,
+      absence: .isUnknown("KubeKey sets additional flags"))
   }
 
   private mutating func readTimings(_ settings: DataNode?) {

@@ -56,6 +56,7 @@ struct KubeadmClusterReader {
   }
 
   private mutating func readComponents() {
+    part.stated.hasKubeadmSettings = true
     for (key, component) in Component.sectionKeys {
       let settings = facts.mapping(document?[key], key)
       for volume in settings?["extraVolumes"]?.children ?? [] {

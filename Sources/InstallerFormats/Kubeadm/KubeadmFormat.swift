@@ -183,6 +183,7 @@ struct KubeadmReader {
       whole.nodesStatedAt = current.nodesStatedAt
       whole.stated.hosts = current.stated.hosts
       whole.stated.setups = current.stated.setups
+      whole.stated.kubeadmPatches = current.stated.kubeadmPatches
       whole.endpoint = current.endpoint
       whole.flagSets = current.flagSets
       current = whole

@@ -61,6 +61,8 @@ extension ClusterFragment {
       facts.fact(registration?["name"], "nodeRegistration.name"),
       at: facts.fact(local?["advertiseAddress"], "\(name).advertiseAddress"),
       in: HostEntry.domains(arguments?["node-labels"] ?? listed))
+    stated.kubeadmPatches =
+      document["patches"]?.located("directory")?.value ?? stated.kubeadmPatches
     if let node {
       stated.setups[node, default: MachineSetup()].registration = Self.registration(in: document)
     }

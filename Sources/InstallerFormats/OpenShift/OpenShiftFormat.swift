@@ -176,19 +176,15 @@ struct InstallConfigReader {
         ("etcd-certfile", "\(directory)/secrets/etcd-client/tls.crt"),
         ("etcd-keyfile", "\(directory)/secrets/etcd-client/tls.key"),
       ])
-    // cluster-kube-controller-manager-operator bindata/assets/config/defaultconfig.yaml.
-    part.addDerived(
-      .controllerManager,
-      [
-        ("leader-elect", "true"), ("leader-elect-lease-duration", "15s"),
-        ("leader-elect-renew-deadline", "12s"), ("leader-elect-retry-period", "3s"),
-      ])
-    // cluster-kube-scheduler-operator bindata/assets/config/defaultconfig.yaml.
-    part.addDerived(
-      .scheduler,
-      [
-        ("leader-elect", "true"), ("leader-elect-lease-duration", "137s"),
-        ("leader-elect-renew-deadline", "107s"), ("leader-elect-retry-period", "26s"),
-      ])
+    part.addDerived(.controllerManager, [("leader-elect", "true")])
+    part.addDerived(.scheduler, [("leader-elect", "true")])
+
+    if let platform = document["platform"].entries.first(where: {
+      ["azure", "ibmcloud"].contains($0.key.text)
+    }) {
+      part.addDerived(
+        .etcd, InstallerDefaults.openShiftOnSlowDisks.etcdFlags, at: platform.key.span,
+        absence: .isUnknown("OpenShift sets additional flags"))
+    }
   }
 }

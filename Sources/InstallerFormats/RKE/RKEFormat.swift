@@ -104,7 +104,7 @@ struct RKEReader {
     part.endpointPolicy = Located(.all, place ?? part.anchor)
     // cluster/defaults.go.
     part.addDerived(
-      .etcd, EtcdTiming.Defaults.rancher.flags, at: part.etcdAnchor,
+      .etcd, InstallerDefaults.rancher.etcdFlags, at: part.etcdAnchor,
       absence: .isUnknown("RKE sets additional flags"))
   }
 

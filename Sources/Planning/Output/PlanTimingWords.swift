@@ -22,7 +22,8 @@ extension PlanTimings {
   var tradeOffs: [String] {
     let restart = leases?.shortensRenewDeadline == true ? tool?.effectOfLostLease : nil
     let leaderLoss = mayRestartWithEtcdLeader ? Stall.restartAfterLeaderLoss : nil
-    return [leases?.tradeOff, restart, leaderLoss, etcdTradeOff].compactMap(\.self)
+    return [leases?.tradeOff, reasonForLongLease, restart, leaderLoss, etcdTradeOff].compactMap(
+      \.self)
   }
 
   private var etcdTradeOff: String? {

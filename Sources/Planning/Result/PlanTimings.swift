@@ -20,6 +20,8 @@ struct PlanTimings: Sendable {
   var tool: ManagingTool?
   /// Whether the loss of etcd's leader can still restart a leader that has the new timings.
   var mayRestartWithEtcdLeader = false
+  /// The reason why the new lease is longer than the default, if it is.
+  var reasonForLongLease: String?
 }
 
 extension PlanEvaluation {
@@ -42,6 +44,8 @@ extension PlanEvaluation {
     for component in components { request.settings.set(Remedy.flags(timings), of: component) }
     request.retiming.leases = .init(
       timings: timings, components: components, replaced: replaced)
+    request.retiming.reasonForLongLease = evaluation.assessment.failover.reasonForLongLease(
+      in: timings, of: components)
     request.retiming.tool = evaluation.assessment.cluster.managingTool
     request.retiming.mayRestartWithEtcdLeader =
       evaluation.assessment.failover.memberLossMayRestartLeader(with: timings)
@@ -88,7 +92,8 @@ extension PlanEvaluation {
   /// if the input states the timings, or if the cluster already runs with the slower ones.
   private var withEtcdDefaults: PlanEvaluation? {
     let installerDefaults =
-      request.installer == .kubespray ? .kubespray : assessment.cluster.defaultEtcdTiming
+      (request.installer == .kubespray ? InstallerDefaults.kubespray.etcd : nil)
+      ?? assessment.cluster.defaultEtcdTiming
     guard installerDefaults != .etcd, !request.settings.statesEtcdTimings,
       !request.hasSlowEtcdByDefault
     else { return nil }

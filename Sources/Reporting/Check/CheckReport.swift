@@ -250,6 +250,7 @@ package struct ClusterReport: Sendable {
     summary = assessment.summaryWithoutFix
     conditions = cluster.conditions
     self.cluster = cluster
+    summary.failover = assessment.failoverWithinLimit
     // This fix needs no search, so it does not count toward the limit.
     if summary.standing == .open, assessment.isStandaloneServer { addFix(from: assessment) }
   }

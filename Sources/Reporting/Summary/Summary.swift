@@ -59,6 +59,8 @@ package struct Summary: Hashable, Sendable {
   var outlooks: [LabeledLine] = []
   /// The suppressed findings, with their terms. Only `check` has them.
   var accepted: [String] = []
+  /// The failover time, if it meets a stated limit. Only `check` has it.
+  var failover: String?
   /// The command that applies `fixSteps`.
   var command: SuggestedCommand?
 
@@ -122,6 +124,7 @@ package struct Summary: Hashable, Sendable {
     lines += [LabeledLine]("Source", [source]) + [LabeledLine]("Read as", [readAs ?? found])
     lines += [LabeledLine]("Not read", [unreadLine])
     lines += [LabeledLine]("Now", [now == headline ? nil : now])
+    lines += [LabeledLine]("Failover", [failover])
     lines += outlook
     if let hypothetical { lines.append(hypothetical) }
     lines += [LabeledLine]("Accepted", accepted)

@@ -77,6 +77,9 @@ extension Summary {
       }
       $0.optional("found", .text, "The topology that a scan found.") { $0.found }
       $0.key("now", .text, "The components that are unavailable right now.") { $0.now }
+      $0.optional("failover", .text, "The failover time, if it meets a stated limit.") {
+        $0.failover
+      }
       $0.key("onceFixed", .text, "The tolerance once every component starts.") { $0.onceFixed }
       $0.key("hypothetical", .text, "The tolerance of a typical topology.") {
         $0.hypothetical.map { "\($0.label): \($0.text)" }

@@ -59,7 +59,7 @@ struct ComponentTable {
   }
 
   var failover: FailoverWords {
-    FailoverWords(rows: rows, cluster: cluster, includesReconnection: reconnection != nil)
+    FailoverWords(rows: rows, cluster: cluster, reconnection: reconnection)
   }
 
   /// Returns a row for the main etcd, and for each separate one, such as that for events. `working`

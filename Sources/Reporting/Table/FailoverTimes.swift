@@ -29,12 +29,15 @@ package struct FailoverTimes {
   }
 
   /// The time that an API server may need to leave a dead etcd member, if it lists several.
-  var reconnection: String? { events(.memberDropped).last?.time.spoken }
+  package var reconnection: String? { events(.memberDropped).last?.time.spoken }
+
+  /// The longer of that time and etcd's election.
+  package var slowestEtcdTime: String? { events(.etcdElection, .memberDropped).last?.time.spoken }
 
   /// Returns the events that complete a component's failover, earliest first.
   private func events(ending component: FailureClass) -> [TimelineEvent] {
     switch component {
-    case .etcdMember: return events(.etcdElection, .memberDropped)
+    case .etcdMember: return events(.etcdElection)
     case .controllerManager: return events(.controllerManagerTakeover)
     case .scheduler: return events(.schedulerTakeover)
     case .apiServer:

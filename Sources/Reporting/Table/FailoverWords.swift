@@ -7,8 +7,8 @@ internal import Syntax
 struct FailoverWords {
   let rows: [ComponentTable.Row]
   let cluster: Cluster
-  /// Whether etcd's time covers the API servers' move to another member, besides the election.
-  let includesReconnection: Bool
+  /// The time for which an API server that lists several etcd members may keep using a dead one.
+  let reconnection: String?
 
   /// The sentence with the known times, and another if a failover may not finish.
   var sentences: [String] {
@@ -21,6 +21,12 @@ struct FailoverWords {
       clauses.append("moving the VIP takes \(time)")
     }
     var sentences = clauses.isEmpty ? [] : [clauses.joined(separator: "; ").capitalizedFirst + "."]
+
+    if let reconnection, rows.contains(where: { $0.failureClass == .etcdMember && $0.canFailOver })
+    {
+      sentences.append(
+        "An API server can keep sending requests to a dead etcd member for \(reconnection).")
+    }
 
     let unbounded = rows.filter { $0.failover == FailoverTimes.unbounded }
     if !unbounded.isEmpty {
@@ -62,8 +68,7 @@ struct FailoverWords {
 
   private func subject(for component: FailureClass) -> String {
     switch component {
-    case .etcdMember:
-      includesReconnection ? "etcd (until the API servers stop using the dead member)" : "etcd"
+    case .etcdMember: "etcd's leader"
     case .apiServer, .loadBalancer: "the " + Words.plural(of: component)
     default: "the " + Words.noun(of: component)
     }
@@ -91,5 +96,18 @@ struct FailoverWords {
   private func missingBalancerConfig(in formats: [FormatName]) -> String? {
     if hasOnlyManagedBalancers || formats.contains(where: cluster.formats.contains) { return nil }
     return "the load balancers' config"
+  }
+}
+
+extension Assessment {
+  /// The worst takeover time with its limit, if the cluster has one and meets it.
+  var failoverWithinLimit: String? {
+    requirements.firstResult { outcome in
+      guard outcome.status == .met, case .takeover(let limit, let latest) = outcome.kind,
+        let seconds = latest.values.max()
+      else { return nil }
+      return
+        "up to \(takeoverDigits(seconds)) s for the controller manager and the scheduler (limit: \(GoDuration.format(limit)))"
+    }
   }
 }

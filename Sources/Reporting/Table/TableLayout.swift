@@ -7,7 +7,7 @@ internal import Syntax
 /// facts until they are updated.
 package struct TableLayout: Equatable {
   /// The layout that this release writes.
-  package static let current = TableLayout(number: 20)
+  package static let current = TableLayout(number: 21)
   /// The layout of tables written before layouts were numbered.
   package static let first = TableLayout(number: 1)
 
@@ -30,6 +30,10 @@ package struct TableLayout: Equatable {
 
   /// Whether this layout records the certain single points of failure of a service whose status is unknown.
   package var recordsCertainPoints: Bool { number >= 18 }
+
+  /// Whether this layout shows etcd's election beside the time in which the API servers leave a dead member, and
+  /// not only the longer of the two.
+  package var showsBothEtcdTimes: Bool { number >= 21 }
 
   /// The words in table rows that the checksum covers along with the numbers. The list of a released
   /// layout must never change.

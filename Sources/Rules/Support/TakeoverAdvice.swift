@@ -41,7 +41,9 @@ struct TakeoverAdvice {
 
   /// A note for a component that the input does not show, if its default timings would miss the limit.
   private var unseenComponentNotes: [String] {
-    let unseen = Component.electing.filter { view.cluster.invocations(of: $0).isEmpty }
+    let unseen = Component.electing.filter {
+      view.cluster.invocations(of: $0).isEmpty && !slow.contains($0)
+    }
     return unseen.filter { !view.failover.meets(limit.value, with: .standard, for: $0) }.map {
       "the input does not show the timings of \($0.program); unless it sets its own, it needs these too"
     }
@@ -49,7 +51,7 @@ struct TakeoverAdvice {
 
   /// Returns a note on each price of new timings that the finding does not make obvious.
   private func tradeOffs(of timings: LeaseTimings) -> [String] {
-    var notes: [String] = []
+    var notes = [view.failover.reasonForLongLease(in: timings, of: slow)].compactMap(\.self)
     let shortensDeadline = electors.contains {
       ($0.election.renewDeadline.value ?? 0) > timings.renewDeadline
     }

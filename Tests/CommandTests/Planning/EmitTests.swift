@@ -25,7 +25,8 @@ import Testing
       let expected = [
         "Latency is not modeled", "share one layer 2 network", "new machine",
         "Not covered: the load balancer", "Assumed: the cluster must survive",
-        "Trade-off: etcd gets its own default election timeout", "Assumed: kubespray is 2.31",
+        "Trade-off: etcd gets its own default election timeout",
+        "Assumed: the cluster was installed with kubespray 2.31",
       ]
       let notices = plan.result.stderr.split(separator: "\n").filter {
         !expected.contains(where: $0.contains)

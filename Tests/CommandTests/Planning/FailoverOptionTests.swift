@@ -55,7 +55,10 @@ import Testing
     ("--topology any", 0, "external etcd cannot fail over that quickly; its shortest limit is 30s"),
     ("--emit k3s --output-dir out", 0, "a lost lease restarts the whole server"),
     ("--emit talos --output-dir out", 0, "KubePrism"),
-    ("--emit kubespray,haproxy,keepalived --output-dir out", 0, "kubespray is 2.31 or later"),
+    (
+      "--emit kubespray,haproxy,keepalived --output-dir out", 0,
+      "installed with kubespray 2.31 or later"
+    ),
     (
       "--emit kubespray,haproxy,keepalived --output-dir out --kubernetes-version 1.31", 1,
       "a standby waits up to 9 s for its load balancer"

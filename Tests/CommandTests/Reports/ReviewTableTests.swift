@@ -125,7 +125,9 @@ import Testing
     (stacked + "vip: 10.0.0.9\n", "report", [">Unknown<"], ["Stays up"]),
     (
       "masters: 3\netcd: {topology: external, count: 3}\n", "table",
-      ["| etcd (external) | 3 | 2 | 1 |", "up to 40 s for etcd", "| API servers | 3 |"],
+      [
+        "| etcd (external) | 3 | 2 | 1 |", "dead etcd member for up to 40 s", "| API servers | 3 |",
+      ],
       ["worst case"]
     ),
     (

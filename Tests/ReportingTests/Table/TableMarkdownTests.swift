@@ -25,7 +25,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v20 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v21 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     let stops = ["down", "down", "down"]
@@ -63,7 +63,7 @@ import Testing
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
     #expect(text.hasSubstring("API servers: each lists all 5 etcd members"))
-    #expect(text.hasSubstring("up to 40 s for etcd"))
+    #expect(text.hasSubstring("dead etcd member for up to 40 s"))
     let works = ["up", "up¹", "up"]
     let stops = ["down", "down", "down"]
     let expected = [
@@ -161,7 +161,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["</i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v20 --><!-- Generated down to the facts comment. Do not edit. -->\n"
+        "<!-- haplan table v21 --><!-- Generated down to the facts comment. Do not edit. -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(

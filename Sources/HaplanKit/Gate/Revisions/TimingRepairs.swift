@@ -40,7 +40,9 @@ struct TimingRepairs {
     }
     let withDefaults = components.reduce(timed) { cluster, component in
       cluster.setting(
-        component == .etcd ? before.defaultEtcdTiming.flags : Remedy.flags(.standard), of: component
+        component == .etcd
+          ? before.defaultEtcdTiming.flags
+          : Remedy.flags(before.defaultLeaseTimings(of: component)), of: component
       )
     }
     versions = (fixed + [withDefaults]).map { Assessment($0) }

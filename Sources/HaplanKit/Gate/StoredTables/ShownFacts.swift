@@ -17,9 +17,12 @@ struct ShownFacts {
     self.isJSON = isJSON
 
     let times = FailoverTimes(events: assessment.timelineEvents)
-    let components: [FailureClass] = [.etcdMember, .apiServer, .loadBalancer]
     let hasOnlySlowest = layout.showsCrashFailover && !isJSON && !hasDetails
-    componentTimes = hasOnlySlowest ? components.compactMap(times.durationText) : nil
+    let election = times.durationText(for: .etcdMember)
+    let etcdTimes =
+      layout.showsBothEtcdTimes ? [election, times.reconnection] : [times.slowestEtcdTime]
+    let otherTimes = [.apiServer, .loadBalancer].map(times.durationText)
+    componentTimes = hasOnlySlowest ? (etcdTimes + otherTimes).compactMap(\.self) : nil
   }
 
   // MARK: Times

@@ -11,8 +11,14 @@ extension KubesprayReader {
   /// kubeadm-config.v1beta4.yaml.j2.
   private static let fields:
     [(component: Component, prefix: String, flag: String, standard: String?)] = [
-      (.etcd, "etcd", "heartbeat-interval", String(EtcdTiming.Defaults.kubespray.heartbeat)),
-      (.etcd, "etcd", "election-timeout", String(EtcdTiming.Defaults.kubespray.election)),
+      (
+        .etcd, "etcd", "heartbeat-interval",
+        InstallerDefaults.kubespray.etcd.map { String($0.heartbeat) }
+      ),
+      (
+        .etcd, "etcd", "election-timeout",
+        InstallerDefaults.kubespray.etcd.map { String($0.election) }
+      ),
       (.etcd, "etcd", "quota-backend-bytes", nil), (.etcd, "etcd", "snapshot-count", nil),
       (.etcd, "etcd", "max-request-bytes", nil),
       (.apiServer, "kube_apiserver", "default-not-ready-toleration-seconds", nil),

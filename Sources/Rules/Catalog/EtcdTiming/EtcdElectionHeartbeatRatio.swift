@@ -50,6 +50,12 @@ struct EtcdElectionHeartbeatRatio: Rule {
       let span = process.timing.election.span ?? process.timing.heartbeat.span
     else { return nil }
     let isRefused = election < heartbeat.saturatingMultiply(EtcdTiming.minimumHeartbeatRatio)
+    // An installer's own ratio, such as OpenShift's on Azure, is not the user's to change.
+    let isWritten = [EtcdTiming.electionFlag, EtcdTiming.heartbeatFlag].contains {
+      view.isWritten($0, in: process.invocation)
+    }
+    guard isRefused || isWritten else { return nil }
+
     let effect =
       isRefused ? "etcd will not start" : "late heartbeats can trigger elections"
     var violation = Violation(

@@ -72,7 +72,7 @@ struct LeaderElectOverlapPossible: Rule {
 
     if margin == 0 { violation.grade = Self.zeroMarginGrade }
     violation.notes = [
-      "the safety margin is lease \(GoDuration.format(timings.storedLease)) − "
+      "the margin is lease \(GoDuration.format(timings.storedLease)) − "
         + "\(elector.describe(.renewDeadline)) − \(elector.describe(.retryPeriod)) = "
         + GoDuration.format(margin)
     ]
