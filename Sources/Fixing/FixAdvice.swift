@@ -34,8 +34,8 @@ package struct FixAdvice {
     acceptedRisks = AcceptedRisks(in: reading, options: options)
   }
 
-  /// Returns the report with the command, and with its part in the fix of each finding. With
-  /// `isTopologyOnly`, no command is recommended for other fixes, which saves time.
+  /// Returns the report with the command, with its part in the fix of each finding, and without the fixes that
+  /// `Fixer` rejects. With `isTopologyOnly`, no command is recommended for other fixes, which saves time.
   package func added(to report: CheckReport, isTopologyOnly: Bool = false) -> CheckReport {
     var report = report
     report.withdrawAdvice { cluster, advised in
@@ -43,15 +43,20 @@ package struct FixAdvice {
     }
 
     // The recommended command must be able to read the same inputs, which rules out standard input.
-    guard options.isRepeatable, report.problems.isEmpty else { return report }
-
-    let run =
-      runImproveKeepingAcceptances(for: report) ?? (isTopologyOnly ? nil : runCheckFix(for: report))
-    var advised = run.map { recommending($0, in: report) } ?? report
-    if !isTopologyOnly, hasUnsafeFixToPreview(advised) {
-      advised.previewCommand = options.command(["check", "--diff", "--unsafe-fixes"])
+    let canRecommend = options.isRepeatable && report.problems.isEmpty
+    if canRecommend {
+      let run =
+        runImproveKeepingAcceptances(for: report)
+        ?? (isTopologyOnly ? nil : runCheckFix(for: report))
+      if let run { report = recommending(run, in: report) }
     }
-    return advised
+
+    report.findings = FixVerifier(list, reading: reading, options: options)
+      .verified(report.findings)
+    if canRecommend, !isTopologyOnly, hasUnsafeFixToPreview(report) {
+      report.previewCommand = options.command(["check", "--diff", "--unsafe-fixes"])
+    }
+    return report
   }
 
   /// Returns whether there is an unsafe fix that the recommended command omits, and that a patch can show.

@@ -91,7 +91,8 @@ struct FixConflict {
     let unresolved = unresolvedFindings(
       of: batch, before: before.report, after: after.report, positions: positions)
     let errors = newErrors(
-      of: batch, before: before.report, after: after.report, positions: positions)
+      of: batch, before: before.reportOfAllRules, after: after.reportOfAllRules,
+      positions: positions)
     return broken + missed + unresolved + errors
   }
 

@@ -10,6 +10,8 @@ struct FixState {
   let texts: [String: [UInt8]]
   let reading: Reading
   let report: CheckReport
+  /// The findings of all rules, including those that are turned off. An edit must not add an error to them.
+  let reportOfAllRules: CheckReport
   /// The files that an edit can apply to, by path.
   let files: [String: SourceFile]
   let reasonsNotToEdit: [FileID: String]
@@ -27,6 +29,7 @@ struct FixState {
     // An old baseline is matched by the former names in the summaries.
     let detail: Checking.Detail = options.baseline == nil ? .findings : .complete
     report = Checking.report(of: self.reading, options: options, detail: detail)
+    reportOfAllRules = Checking.reportOfAllRules(of: self.reading, options: options) ?? report
     reasonsNotToEdit = self.reading.reasonsNotToEdit
 
     // A file with an origin was rendered from a template.

@@ -11,7 +11,8 @@ extension Fixer {
   /// if they are `nil`.
   ///
   /// It applies unsafe fixes only if an error or a warning needs one, and all of them stay within specs and
-  /// descriptions, from which no cluster runs. None of them may remove a suppression.
+  /// descriptions, from which no cluster runs, or meet a requirement that the user has stated. None of them
+  /// may remove a suppression.
   package static func recommendedFix(
     _ list: InputList, reading: Reading, options: Options, goals: [Requirements.Survive]?,
     refusal: @escaping (String) -> String?
@@ -24,15 +25,16 @@ extension Fixer {
 
     let specs = reading.specPaths
     let safeFixes = RuleFixes(way(unsafe: false), original: state)
-    func needsUnsafeFixInSpec(_ report: CheckReport) -> Bool {
+    func needsUnsafeFix(_ report: CheckReport) -> Bool {
       safeFixes.faultsLeftForUnsafeFix(in: report).contains { finding in
-        specs.contains(report.files.file(finding.span.file)?.path ?? "")
+        finding.rule == Catalog.unmetRequirement.name
+          || specs.contains(report.files.file(finding.span.file)?.path ?? "")
       }
     }
 
     lazy var safeResult = fix(state, way: way(unsafe: false), refusal: refusal)
     // A safe fix may uncover such a fault.
-    if !needsUnsafeFixInSpec(state.report), !needsUnsafeFixInSpec(safeResult.report) {
+    if !needsUnsafeFix(state.report), !needsUnsafeFix(safeResult.report) {
       return safeResult
     }
 
@@ -40,7 +42,8 @@ extension Fixer {
     let unsafeFixes = result.applied.filter(\.isUnsafe)
     let isNeeded = unsafeFixes.contains { $0.severity > .note }
     let isHarmless = unsafeFixes.allSatisfy { entry in
-      entry.changed.isSubset(of: specs)
+      if entry.rule == Catalog.unmetRequirement.name { return true }
+      return entry.changed.isSubset(of: specs)
         && Catalog.rule(named: entry.rule)?.about.category != .suppression
     }
     return isNeeded && isHarmless ? result : safeResult

@@ -45,6 +45,8 @@ package struct Fixer {
   private var topologyEdits: [TopologyEdit] = []
   private var readingBeforeTopology: Reading?
   private var log = EditLog()
+  /// The reason for each proposal that `verify` has rejected.
+  private var objections: [Proposal.Identity: String] = [:]
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
   package static func fix(
@@ -77,6 +79,40 @@ package struct Fixer {
     self.isolator = isolator
     original = state
     fixes = RuleFixes(way, original: state)
+  }
+
+  // MARK: Verifying
+
+  /// Returns the reason why `--fix --unsafe-fixes` would reject each of some proposals, if it began with them. The
+  /// proposals must not overlap.
+  static func objections(to batch: [Proposal], in state: FixState) -> [Proposal.Identity: String] {
+    let way = Action.fix(unsafe: true)
+    let finished = HarmIsolator.retryingUntilHarmless(way) { isolator in
+      var fixer = Fixer(state, way: way, isolator: isolator) { _ in nil }
+      fixer.verify(batch)
+      return fixer
+    }
+    return finished.objections
+  }
+
+  private mutating func verify(_ proposals: [Proposal]) {
+    var accepted: HarmIsolator.Trial?
+    // A failed trial rejects at least one proposal.
+    for _ in 0..<Self.maxBatches where accepted == nil {
+      let batch = chooseBatch(from: proposals)
+      if batch.isEmpty { break }
+      accepted = isolator.harmlessTrial(of: batch, in: state)
+    }
+
+    let acceptedIdentities = Set(accepted?.batch.map(\.identity) ?? [])
+    for proposal in proposals where !acceptedIdentities.contains(proposal.identity) {
+      objections[proposal.identity] = obstacle(to: proposal).text
+    }
+
+    // Only the rest of the run shows whether a new error lasts.
+    guard let accepted, !accepted.newErrors.isEmpty else { return }
+    keep(accepted)
+    fixRemainingSettings()
   }
 
   // MARK: The four steps

@@ -13,7 +13,7 @@ struct HarmIsolator {
     /// The harm that rules out the batch.
     fileprivate let conflicts: [FixConflict]
     /// The errors that the batch causes, including those that a later fix may resolve.
-    fileprivate let newErrors: [FixConflict.NewError]
+    let newErrors: [FixConflict.NewError]
   }
 
   /// The maximum number of fixes to try one by one after a batch did harm.
@@ -34,7 +34,7 @@ struct HarmIsolator {
     while true {
       let fixer = run(HarmIsolator(way: way, lastingErrors: lastingErrors))
 
-      let finalErrors = FixConflict.NewError.all(in: fixer.state.report)
+      let finalErrors = FixConflict.NewError.all(in: fixer.state.reportOfAllRules)
       let unresolvedErrors = fixer.isolator.causedErrors.intersection(finalErrors)
       if unresolvedErrors.isSubset(of: lastingErrors) { return fixer }
       lastingErrors.formUnion(unresolvedErrors)

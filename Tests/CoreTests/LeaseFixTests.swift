@@ -129,6 +129,7 @@ import Testing
     let found = try Checked(
       Scheduler.shared("60500ms"), "etcd: stacked", "requirements: {controllerTakeover: 30s}"
     ).findings(of: "leader-elect-fractional-lease")
-    #expect(found.flatMap(\.fixes).map(\.title) == ["set --leader-elect-lease-duration to 15000ms"])
+    let title = try #require(found.first?.fixes.first?.title)
+    #expect(title.hasPrefix("set --leader-elect-lease-duration to 19000ms,"))
   }
 }

@@ -15,15 +15,16 @@ import Testing
   }
 
   @Test(arguments: [
-    (100, 1000, "raise `controllerTakeover` to 8s\n"),
-    (100, 1100, "set etcd's --heartbeat-interval=100 and --election-timeout=1000"),
-    (250, 5000, "an etcd election takes up to 9.75s"),
+    (100, 1000, "7s", "and a retry period of 250ms\n"),
+    (100, 1100, "8s", "set etcd's --election-timeout=1000 if"),
+    (250, 5000, "8s", "set etcd's --heartbeat-interval=100 and --election-timeout=1000"),
+    (250, 5000, "1s", "an etcd election takes up to 9.75s"),
   ])
-  func `only a long election timeout is worth lowering`(heartbeat: Int, election: Int, text: String)
-    throws
-  {
+  func `only a long election timeout is worth lowering`(
+    heartbeat: Int, election: Int, limit: String, text: String
+  ) throws {
     try findings(
-      limit: "1s", Scheduler.shared("-"), Scheduler.etcd(heartbeat: heartbeat, election: election)
+      limit: limit, Scheduler.shared("-"), Scheduler.etcd(heartbeat: heartbeat, election: election)
     )
     .expect(Self.unmet, text: text)
   }
@@ -60,7 +61,7 @@ import Testing
 
   @Test func `one quick component does not shorten the shortest limit`() throws {
     try findings(limit: "1s", Scheduler.shared("2s 1s 250ms"), "etcd: stacked")
-      .expect(Self.unmet, text: "raise `controllerTakeover` to 8s\n")
+      .expect(Self.unmet, text: "raise `controllerTakeover` to 8s and set")
   }
 
   /// A renewal times out after half the deadline. Mutating webhooks run in turn, and the others together.

@@ -354,6 +354,7 @@ extension StatedFacts {
     respondingEndpoints += other.respondingEndpoints
     memberStatuses += other.memberStatuses
     delegatesEtcdToKubeadm = delegatesEtcdToKubeadm || other.delegatesEtcdToKubeadm
+    flagSections += other.flagSections
     keyRings += other.keyRings
     servingNames += other.servingNames
     hosts += other.hosts

@@ -18,3 +18,8 @@ public enum Component: String, CaseIterable, Hashable, Sendable, Comparable {
     left.program < right.program
   }
 }
+
+extension Component {
+  /// The components that fail over by lease.
+  public static let electing: [Component] = [.controllerManager, .scheduler]
+}

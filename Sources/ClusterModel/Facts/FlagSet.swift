@@ -20,6 +20,8 @@ public final class FlagSet: Sendable {
   public enum Style: Sendable, Hashable {
     /// `--name=value` words of a command line in a unit or a script.
     case commandLine
+    /// `--name=value` lines of a file that has no line continuation, such as MicroK8s's `args/kube-scheduler`.
+    case argumentFile
     /// Items `--name=value` of a YAML or JSON list: a static pod, a haplan spec.
     case argumentList
     /// Items `name=value` of a YAML list: RKE2 and k3s.
@@ -43,9 +45,13 @@ public final class FlagSet: Sendable {
     fileprivate var isFlagStyle: Bool {
       switch self {
       case .environment, .variableList, .configurationFields, .namedFields, .derived: false
-      case .commandLine, .argumentList, .assignmentList, .mapping, .nameValueList: true
+      case .commandLine, .argumentFile, .argumentList, .assignmentList, .mapping, .nameValueList:
+        true
       }
     }
+
+    /// Whether the flags are written as the program receives them, as `--name=value`.
+    public var isCommand: Bool { [.commandLine, .argumentFile, .argumentList].contains(self) }
   }
 
   /// The meaning of a flag's absence from the set.

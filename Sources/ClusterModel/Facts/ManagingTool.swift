@@ -115,4 +115,15 @@ public struct Management: Sendable, Hashable {
 extension Cluster {
   /// The tool that manages the cluster; `nil` if no input shows it.
   public var managingTool: ManagingTool? { stated.management?.tool }
+
+  /// Whether the user can change the lease timings. OpenShift's operators revert any change.
+  public var allowsRetiming: Bool { managingTool != .openShift }
+
+  /// The reason why a control-plane node changes zones only by replacement, with the command that plans that; `nil`
+  /// if the config can simply name another zone.
+  public var reasonToReplaceMovedNodes: String? {
+    guard managingTool == .kops else { return nil }
+    return "kOps cannot move an etcd member's volumes to another zone, so edit a copy of the "
+      + "config and follow `haplan migrate OLD NEW`"
+  }
 }

@@ -76,6 +76,8 @@ public struct StatedFacts: Sendable {
   public var installer: Installer?
   /// Whether the input has a kubeadm ClusterConfiguration, which shows every flag that differs from its default.
   public var hasKubeadmSettings = false
+  /// The sections that can take lease timings, each located at the mapping from which its keys start.
+  public var flagSections: [Located<FlagSection>] = []
   /// The directory of the patches that kubeadm applies to the static pods. haplan does not read them.
   public var kubeadmPatches: String?
   /// The labels of the nodes whose labels the input shows, by node name.

@@ -240,7 +240,7 @@ extension Cluster {
       guard flagSets.indices.contains(layer), case .isUnknown = flagSets[layer].absence else {
         return false
       }
-      return [.commandLine, .argumentList].contains(flagSets[layer].style)
+      return flagSets[layer].style.isCommand
     }
   }
 }

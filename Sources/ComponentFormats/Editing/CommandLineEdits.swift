@@ -2,7 +2,8 @@ package import ClusterModel
 package import FormatSupport
 package import Syntax
 
-/// Edits the flags of a command line in a unit or script, preserving backslash continuations.
+/// Edits the flags of a command line in a unit or script, preserving backslash continuations. A file of
+/// arguments gets none, because its program would take the backslash for an argument.
 package struct CommandLineEdits {
   let set: FlagSet
   let text: EditedText
@@ -24,6 +25,7 @@ package struct CommandLineEdits {
       return [text.insertion(at: end, " \(word)")]
     }
     let line = text.lineBreak(at: end) + prefix + word
+    if set.style == .argumentFile { return [text.insertionOfLines([prefix + word], below: end)] }
     if rest.isEmpty {
       return [text.insertion(at: end, " \(continuation(before: last.range.lowerBound))\(line)")]
     }
@@ -77,6 +79,7 @@ package struct CommandLineEdits {
   private func remove(_ range: Range<Int>, among going: [Range<Int>]) -> TextEdit? {
     let isFirst = text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace)
     let rest = text.suffix(of: range.upperBound).filter { $0 != " " && $0 != "\t" }
+    if isFirst, rest.isEmpty, set.style == .argumentFile { return text.removalOfLine(of: range) }
     if isFirst, rest.isEmpty {
       return removeLast(range, to: text.line(at: range.upperBound).upperBound, among: going)
     }

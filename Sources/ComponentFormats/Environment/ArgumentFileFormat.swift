@@ -31,7 +31,7 @@ package enum ArgumentFileFormat: Format {
     let set = FlagSet(
       component: component, flags: reader.flags.filter { $0.entrySpan != socket?.entrySpan },
       absence: socket == nil ? .isDefault : .isUnknown("the datastore is dqlite, not etcd"),
-      style: .commandLine, anchor: words.first?.span ?? place, format: .environmentFile)
+      style: .argumentFile, anchor: words.first?.span ?? place, format: .environmentFile)
     var part = ComponentFacts.part(of: [set], file: input.file)
     facts.moveMarksAndMissingFacts(to: &part)
     part.stated.otherDatastore = socket.map { Located("dqlite", $0.valueSpan) }

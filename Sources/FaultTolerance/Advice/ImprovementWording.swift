@@ -14,6 +14,8 @@ package struct ImprovementWording {
   /// The failure-domain type of the changes, as a noun.
   package var level: String { DomainType(improvement.level ?? "").noun }
 
+  private var movesByReplacement: Bool { improvement.original.reasonToReplaceMovedNodes != nil }
+
   /// The wording of each stage; empty if the option has only one.
   private var stages: [ImprovementWording] {
     option.stages.isEmpty ? [] : improvement.stages(of: option).map(ImprovementWording.init)
@@ -72,7 +74,8 @@ package struct ImprovementWording {
           && subject(of: groups[index]) == subject(of: groups[index - 1])
         return objectPhrase(of: groups[index], isRepeated: isRepeated, mentioned: &mentioned)
       }
-      if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
+      let verb = action == "move" && movesByReplacement ? "replace" : action
+      if !objects.isEmpty { clauses.append("\(verb) \(Self.joined(objects))") }
     }
     return clauses + later.map(step) + distribution
   }
@@ -123,6 +126,9 @@ package struct ImprovementWording {
     where improvement.original.formats == [.ansibleInventory]
       && machines.allSatisfy { $0.kind == .etcdMember }:
       return names + " from etcd"
+    case .move where movesByReplacement:
+      let replacement = group.count == 1 ? "a new node" : "new nodes"
+      return "\(names) with \(replacement)" + (target.map { " in \($0)" } ?? "")
     case .move: return names + (target.map { " to \($0)" } ?? "")
     default: return names + (target.map { " in \($0)" } ?? "")
     }
@@ -303,6 +309,8 @@ package struct ImprovementWording {
       "promote etcd \(Words.noun("learner", for: members.count)) \(Words.listed(members))"
     case .forget(let member): "remove the missing member \(member) from etcd"
     case .place(_, let to): "place \(subject(of: [change])) in \(named(to))"
+    case .move(_, _, let to) where movesByReplacement:
+      "replace \(subject(of: [change])) with a new node in \(named(to))"
     case .move(_, _, let to) where unnamedOrigin(change) != nil:
       "move \(subject(of: [change])) to \(named(to))"
     case .move(let machine, let from, let to):

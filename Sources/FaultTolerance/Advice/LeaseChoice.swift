@@ -37,6 +37,8 @@ extension FailoverModel {
   package func leaseChoices(
     correcting fault: LeaseFault, in timings: LeaseTimings, of component: Component?
   ) -> [LeaseTimings] {
+    if let required = component.flatMap(requiredTimings) { return [required] }
+
     let model = worstCase
     let components = [component].compactMap(\.self)
     let repair = LeaseRepair(
@@ -56,6 +58,35 @@ extension FailoverModel {
       }
       return fitting ?? model.longestTimings(for: components, within: limit) ?? corrected
     }
+  }
+
+  /// Returns the timings for a replica that is to match others which have `shared`, or `nil` if it must not match
+  /// them. They differ from `shared` if a fix gives those replicas new timings too.
+  package func leaseChoice(matching shared: LeaseTimings, of component: Component) -> LeaseTimings?
+  {
+    if let required = requiredTimings(of: component) { return required }
+
+    let model = worstCase
+    let isStalled = etcdStalls.contains { $0.outlasts(renewDeadline: shared.renewDeadline) }
+    let isDefault = shared.renewDeadline == cluster.defaultLeaseTimings(of: component).renewDeadline
+    if isStalled, !isDefault {
+      return leaseChoices(correcting: .stall, in: shared, of: component).first
+    }
+
+    guard let limit = cluster.stated.requirements?.controllerTakeover?.value, !hasUnknownWait
+    else { return shared }
+    // The defaults are no slower than they have to be, even if no timings meet the limit.
+    return shared == .standard || model.meets(limit, with: shared, for: component) ? shared : nil
+  }
+
+  /// Returns the timings that every replica of a component gets to meet the cluster's limit, if it misses that.
+  private func requiredTimings(of component: Component) -> LeaseTimings? {
+    // A component that does not start has no takeover time, and so no fix for the limit.
+    let starts = assessment.replicaTimings(of: component)?.contains(where: \.isRefused) == false
+    guard starts, let limit = cluster.stated.requirements?.controllerTakeover?.value,
+      case .set(let timings, let slow) = leaseChoice(within: limit), slow.contains(component)
+    else { return nil }
+    return timings
   }
 
   /// The upstream defaults, or the shortest safe timings if a stall outlasts those.
@@ -95,6 +126,13 @@ extension FailoverModel {
       timings.retryPeriod < standard.retryPeriod
       ? "; the shorter retry period saves more time than that adds" : ""
     return "\(start), because \(longestStall.reason)\(saving)"
+  }
+
+  /// Returns what the cluster's limit needs once the API servers list every member, if that slows a takeover.
+  package var leaseChoiceAfterLongerLists: LeaseChoice? {
+    guard awaitsLongerLists, let limit = cluster.stated.requirements?.controllerTakeover?.value
+    else { return nil }
+    return leaseChoice(within: limit)
   }
 
   /// Returns the guess without which a limit in nanoseconds is not met, if there is one.

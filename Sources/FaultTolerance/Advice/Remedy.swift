@@ -79,6 +79,14 @@ package enum Remedy: Sendable {
   }
 }
 
+extension LeaseTimings {
+  /// The timings in words, such as "a lease of 15s, a renew deadline of 10s and a retry period of 2s".
+  package var phrase: String {
+    "a lease of \(GoDuration.format(lease)), a renew deadline of \(GoDuration.format(renewDeadline)) "
+      + "and a retry period of \(GoDuration.format(retryPeriod))"
+  }
+}
+
 extension Cluster {
   /// Returns the cluster with other values for flags of a component, on the replicas that `isAffected` selects.
   package func setting(
@@ -145,9 +153,9 @@ extension Assessment {
 
   /// Returns the change of timings that a limit on the takeover time needs, if one is possible.
   func retiming(within limit: Int64) -> Remedy? {
-    guard case .set(let timings, let components) = failover.leaseChoice(within: limit) else {
-      return nil
-    }
+    guard cluster.allowsRetiming,
+      case .set(let timings, let components) = failover.leaseChoice(within: limit)
+    else { return nil }
     return .retime(components, timings)
   }
 }

@@ -101,7 +101,11 @@ extension EvidenceGap {
     case .oneListedMember:
       (reach, step) = (.slowerTakeover, "add the file that sets the value of --etcd-servers")
     case .currentKubespray:
-      (reach, step) = (.slowerTakeover, "set `connectsTo` for both components in a spec")
+      (reach, step) = (
+        .slowerTakeover,
+        "if kubespray 2.31 or later installed the cluster, set `connectsTo: local` under "
+          + "`controllerManager` and `scheduler` in a spec from `haplan convert`"
+      )
     }
     reason = "haplan only assumes that \(assumption.text)"
     span = cluster.stated.guesses.first { $0.value == assumption }?.span

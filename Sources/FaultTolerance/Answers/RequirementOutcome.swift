@@ -122,11 +122,6 @@ package struct RequirementOutcome: Sendable {
   }
 }
 
-extension Component {
-  /// The components that fail over by lease.
-  package static let electing: [Component] = [.controllerManager, .scheduler]
-}
-
 extension Assessment {
   /// Computes the value that `requirements` caches, in the order of the spec.
   func findRequirements() -> [RequirementOutcome] {

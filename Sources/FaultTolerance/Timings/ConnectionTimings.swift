@@ -50,9 +50,15 @@ extension Assessment {
 
   /// The longest time until a client of the endpoint has left a dead API server. Its own ping ends the
   /// connection if nothing is known to do so earlier.
-  var reconnectionSeconds: Double {
+  ///
+  /// - Parameter ifConnectionsAreClosed: Whether to assume that every load balancer closes them.
+  func reconnectionSeconds(ifConnectionsAreClosed: Bool = false) -> Double {
     let pingSeconds = Double(Self.clientPingSeconds)
-    let checks = backendChecks
+    let checks = backendChecks.map { check in
+      var check = check
+      if ifConnectionsAreClosed { check?.closesConnections = true }
+      return check
+    }
     let closeDelays = checks.compactMap { $0?.secondsUntilConnectionsClose }
     let everyCheckCloses = closeDelays.count == checks.count
     guard everyCheckCloses, let slowestClose = closeDelays.max() else { return pingSeconds }

@@ -99,9 +99,8 @@ extension Cluster {
 
     return member.layers.contains { layer in
       let flagSet = flagSets[layer]
-      let isCommand = [.commandLine, .argumentList].contains(flagSet.style)
       let mayHaveMoreFlags = flagSet.absence != .isDefault
-      return isCommand && mayHaveMoreFlags
+      return flagSet.style.isCommand && mayHaveMoreFlags
     }
   }
 }

@@ -8,11 +8,13 @@ internal import Syntax
 package struct FailoverModel {
   let assessment: Assessment
   /// The timings of the etcd members; `nil` if they are unknown.
-  let elections: [ElectionTiming]?
+  var elections: [ElectionTiming]?
   /// Whether an API server spreads its requests over several etcd members.
   package internal(set) var listsSeveralMembers: Bool
   /// The components that reach the API through the endpoint, and so depend on its load balancers.
-  package private(set) var componentsUsingEndpoint: [Component]
+  package internal(set) var componentsUsingEndpoint: [Component]
+  /// The changes that the model assumes to be made, although the cluster does not have them.
+  var assumedChanges: Set<Speedup> = []
 
   var cluster: Cluster { assessment.cluster }
 
@@ -64,6 +66,7 @@ package struct FailoverModel {
     let guesses = guesses
     if guesses.contains(.currentKubespray) { model.componentsUsingEndpoint = Component.electing }
     if guesses.contains(.oneListedMember) || awaitsLongerLists { model.listsSeveralMembers = true }
+    for change in assumedChanges { change.apply(to: &model) }
     return model
   }
 
@@ -71,10 +74,14 @@ package struct FailoverModel {
 
   /// Returns the lengths of these waits. An election of unknown length counts as none.
   func durations(of waits: Set<Wait>) -> TakeoverWaits {
-    TakeoverWaits(
-      etcdElection: waits.contains(.etcdElection) ? electionSeconds : 0,
+    // With stacked etcd, every control-plane node has a member.
+    let waitsForElection = waits.contains(.etcdElection) || assumedChanges.contains(.localMember)
+    let closesConnections = assumedChanges.contains(.closedConnections)
+    return TakeoverWaits(
+      etcdElection: waitsForElection ? electionSeconds : 0,
       includesDeadMember: waits.contains(.deadMember),
-      loadBalancer: waits.contains(.loadBalancer) ? assessment.reconnectionSeconds : 0)
+      loadBalancer: waits.contains(.loadBalancer)
+        ? assessment.reconnectionSeconds(ifConnectionsAreClosed: closesConnections) : 0)
   }
 
   /// Returns the waits after each kind of single failure that leaves a standby of this component.
@@ -137,7 +144,7 @@ package struct FailoverModel {
 
     // A webhook that fails open lets a renewal through, but only after its timeout.
     let webhooks = cluster.failOpenWebhooks(delaying: .leases)
-    if !webhooks.isEmpty {
+    if !webhooks.isEmpty, !assumedChanges.contains(.exemptLeases) {
       let delay = webhooks.map(\.timeoutSeconds).reduce(0, +)
       stalls.append(.webhooks(names: webhooks.map(\.name), seconds: delay))
     }

@@ -70,6 +70,15 @@ package final class ClusterEditor {
     return section?.edits(setting: timings, on: components)
   }
 
+  /// Returns the edits that add data to the mapping at a span, in any YAML or JSON file.
+  package func edits(merging data: JSONValue, into span: Span) -> [TextEdit]? {
+    guard let root = roots.first(where: { $0.span.contains(span) }) else { return nil }
+
+    let candidates = [root] + root.path(to: span).map(\.value)
+    guard let mapping = candidates.first(where: { $0.span == span }) else { return nil }
+    return DataMerge(in: root, text: text).edits(merging: data, into: mapping)
+  }
+
   /// Returns edits to the cluster's own entry that take the place of edits to its inherited flags.
   package func edits(overridingFlags edits: [TextEdit], at anchor: Span) -> [TextEdit]? {
     overrides(at: anchor)?.edits(replacing: edits, repeating: .changedFlags)

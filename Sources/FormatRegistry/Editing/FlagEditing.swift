@@ -25,7 +25,7 @@ package enum FlagEditing {
     }
     guard file.text(flag.valueSpan) == old || flag.valueSpan.range.isEmpty else { return nil }
     switch set.style {
-    case .commandLine, .environment:
+    case .commandLine, .argumentFile, .environment:
       return ShellText.isSafe(value) ? [TextEdit(flag.valueSpan, value)] : nil
     case .argumentList where hasOneText(flag), .assignmentList where hasOneText(flag):
       return ListEdits(set: set, text: text).replaceItem(flag, value)
@@ -51,7 +51,7 @@ package enum FlagEditing {
     let text = EditedText(file)
     switch set.style {
     case .derived, .namedFields: return nil
-    case .commandLine: return CommandLineEdits(set: set, text: text).remove(flags)
+    case .commandLine, .argumentFile: return CommandLineEdits(set: set, text: text).remove(flags)
     case .argumentList, .assignmentList, .nameValueList, .variableList:
       return ListEdits(set: set, text: text).remove(flags)
     case .mapping, .configurationFields: return MappingEdits(set: set, text: text).remove(flags)
@@ -73,7 +73,7 @@ package enum FlagEditing {
     return switch set.style {
     case .derived: nil
     case .namedFields(let names): FieldEdits(set: set, names: names, text: text).add(name, value)
-    case .commandLine: CommandLineEdits(set: set, text: text).add(name, value)
+    case .commandLine, .argumentFile: CommandLineEdits(set: set, text: text).add(name, value)
     case .argumentList, .assignmentList, .nameValueList, .variableList:
       ListEdits(set: set, text: text).add(name, value)
     case .mapping(let isText):

@@ -163,7 +163,7 @@ package struct EditedText {
     return !isFlow(after: set.anchor)
   }
 
-  private func colon(after key: Span) -> Int? {
+  func colon(after key: Span) -> Int? {
     var offset = Int(key.end)
     while let byte = bytes[safe: offset], byte.isWhitespace || byte.isQuote { offset += 1 }
     return bytes[safe: offset] == UInt8(ascii: ":") ? offset : nil

@@ -21,7 +21,21 @@ package enum Checking {
   package static func report(of reading: Reading, options: Options, detail: Detail = .complete)
     -> CheckReport
   {
-    let settings = RuleSettings(options, reading)
+    report(of: reading, options: options, settings: RuleSettings(options, reading), detail: detail)
+  }
+
+  /// Returns the findings of every rule, or `nil` if no rule is turned off, so that `report` has them all.
+  package static func reportOfAllRules(of reading: Reading, options: Options) -> CheckReport? {
+    var settings = RuleSettings(options, reading)
+    guard settings.turnsOffRules else { return nil }
+
+    settings.disregardsSelection = true
+    return report(of: reading, options: options, settings: settings, detail: .findings)
+  }
+
+  private static func report(
+    of reading: Reading, options: Options, settings: RuleSettings, detail: Detail
+  ) -> CheckReport {
     let checker = ClusterChecker(reading, settings: settings, detail: detail)
     let clusters = checker.checkModels(jobs: options.jobs)
     // A nested `.haplan.yaml` can hide the requirements of an outer one, which are then unproven.

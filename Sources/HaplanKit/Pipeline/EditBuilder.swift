@@ -113,6 +113,10 @@ struct EditBuilder {
         editor.edits(adding: timings, on: components, at: document.anchor)
       }
 
+    case .addFlags(let flags, let sections):
+      // Sections in one mapping may need the same new keys, so they are added together.
+      return sections.grouped(by: \.span).map { edits(adding: flags, to: $0) }.allJoined
+
     case .removeFlag:
       // The caller collects removals, and passes them to `removal(of:from:)`.
       return nil
@@ -126,6 +130,34 @@ struct EditBuilder {
     case .replaceText(let span, let text):
       return [TextEdit(span, text)]
     }
+  }
+
+  /// Returns the edits that add flags to sections whose keys all start from the same mapping.
+  private func edits(adding flags: [FlagAssignment], to sections: [Located<FlagSection>])
+    -> [TextEdit]?
+  {
+    guard let parent = sections.first?.span, let file = files[parent.file] else { return nil }
+
+    var edits: [TextEdit] = []
+    var data = JSONValue.object([])
+    for section in sections {
+      // New flags imitate those that the section has.
+      let besideOthers = cluster.flagSets(in: section).last.flatMap { index in
+        flags.map {
+          FlagEditing.set($0.name, to: $0.value, in: cluster.flagSets[index], file: file)
+        }
+        .allJoined
+      }
+      if let besideOthers {
+        edits += besideOthers
+      } else {
+        data = data.merging(section.value.data(setting: flags))
+      }
+    }
+    if data.isEmpty { return edits }
+
+    return editors.edits(of: file) { [data] in $0.edits(merging: data, into: parent) }
+      .map { edits + $0 }
   }
 
   /// Returns the edits that remove the named flags, or `nil` if any of them cannot be removed.

@@ -122,7 +122,7 @@ struct SharedFlagFixes {
       // The timings go into the cluster's own entry, never into the defaults. If another cluster
       // merges that entry through a YAML anchor, `BystanderGuard` rejects the edit during `--fix`.
       return []
-    case .changeBalancer, .replaceText:
+    case .addFlags, .changeBalancer, .replaceText:
       // These changes name no flag to look up, so only `BystanderGuard` checks their reach.
       return []
     case .removeFlag(let flagSetIndex, let name), .setFlag(let flagSetIndex, let name, _):
@@ -176,7 +176,7 @@ extension Change {
   fileprivate var setsFlag: Bool {
     switch self {
     case .setFlag, .addLeaseTimings: true
-    case .removeFlag, .changeBalancer, .replaceText: false
+    case .addFlags, .removeFlag, .changeBalancer, .replaceText: false
     }
   }
 }

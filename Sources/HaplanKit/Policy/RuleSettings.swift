@@ -12,6 +12,8 @@ struct RuleSettings: Sendable {
   private let paths: [FileID: String]
   /// Whether a flag or a config turns some findings into errors.
   let raisesToError: Bool
+  /// Whether every rule runs, whatever the flags and the configs select or ignore.
+  var disregardsSelection = false
 
   init(_ options: Options, _ reading: Reading) {
     self.init(options, configurations: reading.configurations, files: reading.files)
@@ -36,6 +38,14 @@ struct RuleSettings: Sendable {
   /// Whether every rule runs on every file.
   var runsAllRules: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
 
+  /// Whether a flag or a config turns off a rule for any file.
+  var turnsOffRules: Bool {
+    !options.selected.isEmpty || !options.ignored.isEmpty
+      || configurations.contains { file, configuration in
+        !configuration.selected.isEmpty || !configuration.ignored(for: paths[file] ?? "").isEmpty
+      }
+  }
+
   /// The rules that must run to find every error.
   var rulesBehindErrors: [any Rule.Type] {
     raisesToError ? Catalog.rules : Catalog.rulesBehindErrors
@@ -43,7 +53,7 @@ struct RuleSettings: Sendable {
 
   /// Returns whether a rule runs on a file. Without a file, only the flags are considered.
   func isEnabled(_ about: RuleMetadata, in file: FileID? = nil) -> Bool {
-    !isIgnored(about, in: file) && isSelected(about, in: file)
+    disregardsSelection || !isIgnored(about, in: file) && isSelected(about, in: file)
   }
 
   private func isSelected(_ about: RuleMetadata, in file: FileID?) -> Bool {

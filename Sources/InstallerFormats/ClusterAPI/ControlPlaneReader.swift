@@ -103,6 +103,9 @@ struct ControlPlaneReader {
     }
     KubeadmClusterReader.read(
       settings, version: version, anchor: entry?.key.span ?? place, into: &part, facts: facts)
+    if let spec {
+      part.addFlagSections(of: .clusterAPI(listsArguments: listsArguments), in: spec.span)
+    }
     // The Cluster's values take precedence (bootstrap/kubeadm `reconcileTopLevelObjectSettings`).
     part.name = name
     part.endpoint = endpoint ?? part.endpoint
@@ -118,6 +121,7 @@ struct ControlPlaneReader {
       part.add(
         assignments: settings?.entry("extraArgs"), "serverConfig.\(key).extraArgs", of: component,
         facts)
+      addSection(of: component, at: [key, "extraArgs"], in: spec, to: &part)
     }
     let etcd = facts.mapping(config?["etcd"], "serverConfig.etcd")
     let custom = facts.mapping(etcd?["customConfig"], "serverConfig.etcd.customConfig")
@@ -131,6 +135,15 @@ struct ControlPlaneReader {
         secret.key.span)
     }
     setStacked(at: config?.entry("etcd")?.key.span ?? place, &part)
+  }
+
+  /// Records where an RKE2ControlPlane takes a component's lease timings. `keys` are below `serverConfig`.
+  private func addSection(
+    of component: Component, at keys: [String], in spec: DataNode?, to part: inout ClusterFragment
+  ) {
+    guard let spec, component.electsLeader else { return }
+    let section = FlagSection(of: component, at: ["serverConfig"] + keys, form: .assignmentList)
+    part.stated.flagSections.append(Located(section, spec.span))
   }
 
   private func readTalos(_ spec: DataNode?, into part: inout ClusterFragment) {

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FormatSupport
 package import Syntax
 
@@ -81,6 +82,18 @@ package struct K3sLayers {
   /// Returns the effective entry of a single-valued key.
   func entry(_ key: String) -> (file: SourceFile, key: DataNode, value: DataNode)? {
     entries(key).last
+  }
+
+  /// The sections that can take lease timings. A later layer replaces the list of an earlier one, so each is in
+  /// the layer that has the effective list, or else in the first.
+  var flagSections: [Located<FlagSection>] {
+    Component.electing.flatMap(InstallerConfig.k3s.sections).compactMap { section in
+      guard let entry = entry(section.keys[0]) else {
+        return layers.first.map { Located(section, $0.document.span) }
+      }
+      let written = FlagSection(of: section.component, at: [entry.key.text], form: section.form)
+      return layers.last { $0.file.id == entry.file.id }.map { Located(written, $0.document.span) }
+    }
   }
 
   func has(_ key: String) -> Bool { entry(key) != nil }

@@ -52,6 +52,7 @@ package struct K3sReader {
     readToken(into: &part)
     readDatastore(into: &part)
     readComponentArguments(into: &part)
+    part.stated.flagSections = layers.flagSections
     validateDisableEtcd()
     removeDisabledComponents(of: node, from: &part)
     addAPIAddresses(to: &part)
@@ -74,9 +75,7 @@ package struct K3sReader {
   }
 
   private var hasServerCommand: Bool { serverCommand != nil }
-
   private var mayJoinServer: Bool { layers.has("server") || mayHaveUnseenSettings }
-
   private var isDocumentation: Bool { PathName.isPage(file.path) }
 
   private var firstKeySpan: Span? {

@@ -209,6 +209,10 @@ extension KubeadmReader {
     updateFragment(isWhole: true, anchor: place) { part, facts in
       KubeadmClusterReader.read(
         document, version: version, anchor: place, into: &part, facts: facts)
+      if version >= .v1beta1 {
+        part.addFlagSections(
+          of: .kubeadm(listsArguments: version.listsArguments), in: document.span)
+      }
       if kind == .master { part.readKubeadm(master: document, facts) }
     }
   }

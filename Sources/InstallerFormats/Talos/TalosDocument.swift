@@ -247,7 +247,19 @@ enum TalosMachineReader {
     for root in documents where root["kind"] == nil { facts.check(root, by: .talos) }
     TalosCluster.setStacked(at: part.anchor, &part)
     part.flagSets += arguments
+    part.stated.flagSections = flagSections(in: documents)
     return part
+  }
+
+  /// Returns the sections that can take lease timings: in a component's own document, or else in the main one.
+  private static func flagSections(in documents: [DataNode]) -> [Located<FlagSection>] {
+    TalosDocument.components.filter(\.component.electsLeader).flatMap { kind, _, component in
+      if let own = documents.first(where: { $0["kind"]?.text == kind }) {
+        return [Located(FlagSection(of: component, at: ["extraArgs"], form: .mapping), own.span)]
+      }
+      guard let main = documents.first(where: { $0["kind"] == nil }) else { return [] }
+      return InstallerConfig.talos.sections(of: component).map { Located($0, main.span) }
+    }
   }
 
   /// Returns the fragment for a control-plane machine config, or `nil` for a worker.
@@ -290,6 +302,7 @@ enum TalosMachineReader {
       TalosDocument(root: root, facts: facts, isRecent: isRecent, announcedLinks: announced).read(
         into: &part)
     }
+    part.stated.flagSections = flagSections(in: documents)
     if settings.hasKubePrism == true { part.stated.kubeletPath = Located(.everyServer, place) }
     guard !settings.domains.isEmpty || !settings.disabled.isEmpty else { return part }
     if part.nodes.isEmpty { part.nodes = [NodeFact(name: "", span: place)] }

@@ -73,10 +73,9 @@ struct PlanDetails {
     if let quickerDesign, let limit = request.takeoverLimit {
       return [phrase(for: quickerDesign, meeting: limit)]
     }
-    if let cluster = plan.cluster,
-      let step = plan.shortestTakeover?.wayOut(for: Assessment(cluster))
-    {
-      return ["for a shorter limit, \(step)"]
+    if plan.shortestTakeover != nil, let cluster = plan.cluster, let limit = request.takeoverLimit {
+      let wayOut = WayOut(toMeet: limit, in: Assessment(cluster).failover)
+      if let wayOut { return ["to meet the limit, \(wayOut.text)"] }
     }
 
     guard let searches else {

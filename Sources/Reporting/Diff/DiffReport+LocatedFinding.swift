@@ -37,15 +37,15 @@ extension DiffReport {
       return (hidden ?? "") + (profile ?? "")
     }
 
-    /// The fix of a finding that fails the run, or else its help.
+    /// The fix of a finding that fails the run, or else its help. Either is labeled as help, because only
+    /// `check` verifies that a fix can be applied.
     var remedy: LabeledLine? {
       guard severity >= .warning else { return nil }
 
       let finding = finding.withOneRemedy
-      guard let fix = finding.fixes.first else {
-        return finding.help.map { LabeledLine(label: "help", text: $0) }
+      return (finding.fixes.first?.title ?? finding.help).map {
+        LabeledLine(label: "help", text: $0)
       }
-      return LabeledLine(label: fix.safety == .suggestion ? "help" : "fix", text: fix.title)
     }
   }
 }

@@ -60,7 +60,10 @@ package enum ImproveText {
       let number = "  \(index + 1). "
       return terminal.fitted(step, first: number, rest: Terminal.padded("", number.count))
     }
+    let movesNode = option.changes.contains { $0.action == "move" }
+    let caution = movesNode ? improvement.original.reasonToReplaceMovedNodes : nil
     return [terminal.theme.paint("Change by hand:", .strong)] + lines
+      + (caution.map { terminal.fitted($0, first: "  ", rest: "  ") } ?? [])
   }
 
   /// Returns the way to the runbook for a new kubeadm endpoint, which takes more than an edit.

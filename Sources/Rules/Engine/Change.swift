@@ -8,6 +8,8 @@ package enum Change: Hashable, Sendable {
   case setFlag(flagSet: Int, name: String, value: String)
   /// Sets the leader election timings of components in a spec or a description that has none for them.
   case addLeaseTimings(LeaseTimings, on: [Component], in: MachineDocument)
+  /// Adds flags to sections of an installer's config, and creates the sections that do not exist.
+  case addFlags([FlagAssignment], to: [Located<FlagSection>])
   /// Removes every mention of a flag from a flag set.
   case removeFlag(flagSet: Int, name: String)
   /// Changes the backends or health check of the load balancer at an index of `Cluster.balancers`.

@@ -39,13 +39,21 @@ extension ClusterView {
       result[index].helpSteps = steps
       result[index].guess = share?.guess
       result[index].help = ImprovementWording.joined(steps)
-      for case .move(let machine, _, _) in share?.changes ?? [] {
-        let marked = [result[index].span] + result[index].related.map(\.span)
-        guard let span = machine.span, !marked.contains(span) else { continue }
-        result[index].related.append(.init("move this one", at: span))
-      }
+      markMoves(among: share?.changes ?? [], in: &result[index])
     }
     return result
+  }
+
+  /// Points at the machines that have to move, and says so if the installer can only replace them.
+  private func markMoves(among changes: [TopologyChange], in finding: inout Finding) {
+    let reason = cluster.reasonToReplaceMovedNodes
+    if let reason, changes.contains(where: { $0.action == "move" }) { finding.notes.append(reason) }
+
+    for case .move(let machine, _, _) in changes {
+      let marked = [finding.span] + finding.related.map(\.span)
+      guard let span = machine.span, !marked.contains(span) else { continue }
+      finding.related.append(.init(reason == nil ? "move this one" : "replace this one", at: span))
+    }
   }
 
   /// Returns changes in the finding's own failure-domain type, if the share's are in another. A user who

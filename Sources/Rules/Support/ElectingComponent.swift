@@ -69,21 +69,22 @@ final class ElectingComponent {
 
   /// Returns a fix for each of the timings that `FailoverModel` chooses for a fault, best first.
   func fixes(for fault: LeaseFault, safety: Fix.Safety) -> [Fix] {
-    // An unknown duration counts as its default, and is never overwritten.
-    let current = LeaseTimings.standard.with(
-      lease: election.lease.value, renewDeadline: election.renewDeadline.value,
-      retryPeriod: election.retryPeriod.value)
     let component = invocation.component
-
     return view.failover
       .leaseChoices(correcting: fault, in: current, of: component.electsLeader ? component : nil)
-      .compactMap { fix(from: current, to: $0, safety: safety) }
+      .compactMap { fix(setting: $0, safety: safety) }
+  }
+
+  /// The replica's timings. An unknown duration counts as its default, and is never overwritten.
+  private var current: LeaseTimings {
+    LeaseTimings.standard.with(
+      lease: election.lease.value, renewDeadline: election.renewDeadline.value,
+      retryPeriod: election.retryPeriod.value)
   }
 
   /// Returns a fix that sets the durations that differ, or `nil` if there are none, or if one has no
   /// flag set to write to.
-  private func fix(from current: LeaseTimings, to chosen: LeaseTimings, safety: Fix.Safety) -> Fix?
-  {
+  func fix(setting chosen: LeaseTimings, safety: Fix.Safety) -> Fix? {
     let changed = LeaderElection.Timing.allCases.filter { chosen[$0] != current[$0] }
     let edits = changed.map { changes($0, to: chosen[$0]) }
     let areKnown = changed.allSatisfy { election.duration($0).value != nil }
@@ -136,11 +137,19 @@ final class ElectingComponent {
     }
   }
 
-  /// A fix that copies the durations of the other replicas, if they all agree.
+  /// A fix that copies the durations of the other replicas, if they all agree. If those need a fix too, it gives
+  /// this replica the result.
   var fixCopyingReplicas: Fix? {
-    view.fixMatchingReplicas(
-      invocation,
-      LeaderElection.Timing.allCases.map { (flag($0), GoDuration.format($0.standard)) })
+    let flags = LeaderElection.Timing.allCases.map { (flag($0), GoDuration.format($0.standard)) }
+    guard let copy = view.fixMatchingReplicas(invocation, flags) else { return nil }
+
+    let component = invocation.component
+    guard component.electsLeader,
+      let shared = replicas.first(where: { $0 !== self })?.election.timings
+    else { return copy }
+
+    let chosen = view.failover.leaseChoice(matching: shared, of: component)
+    return chosen == shared ? copy : chosen.flatMap { fix(setting: $0, safety: .safe) }
   }
 
   /// Returns the component name, plus the machine if one of `timings` is specific to it. Shared
@@ -168,26 +177,37 @@ final class ElectingComponent {
 
   /// Returns a change that sets a duration in place, or adds it next to another duration.
   private func change(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> Change? {
-    invocation.setting(
-      flag(timing), to: text(of: nanoseconds, for: timing),
-      beside: LeaderElection.Timing.allCases.map(flag))
+    let value = text(of: nanoseconds, for: timing)
+
+    // Some of kubespray's variables are in other mappings than their neighbors.
+    let fields = view.cluster.stated.flagSections.first {
+      $0.value.component == invocation.component && $0.value.hasFields
+        && $0.value.takes(flag(timing))
+    }
+    if let fields, timing == .retryPeriod, !view.isWritten(flag(timing), in: invocation) {
+      return .addFlags([FlagAssignment(flag(timing), value)], to: [fields])
+    }
+
+    // A new key imitates its neighbor, and `renew_deadline` is a better model than a bare `lease`.
+    let neighbors = [.renewDeadline, .lease, .retryPeriod].map(flag)
+    return invocation.setting(flag(timing), to: value, beside: neighbors)
   }
 
   /// Returns changes that set all three durations in the flags that the component has, or `nil` if it
-  /// has no place for them. A spec or a description may get them in any list of arguments.
+  /// has no place for them. Any list of arguments can get them, unless it is that of a running process.
   func changes(setting timings: LeaseTimings) -> [Change]? {
-    let argumentList = invocation.layers.first { layer in
+    let argumentList = invocation.layers.last { layer in
       let set = view.cluster.flagSets[layer]
-      return set.format == .haplan && set.machines == .all
-        && [.argumentList, .commandLine].contains(set.style)
+      return set.style.isCommand && !set.isRunning
+        && (set.format != .haplan || set.machines == .all)
     }
-    // A new key imitates its neighbor, and `renew_deadline` is a better model than a bare `lease`.
-    let neighbors = [.renewDeadline, .lease, .retryPeriod].map(flag)
+    let hasWrittenTiming = place(LeaderElection.Timing.allCases) != nil
 
     let changes = LeaderElection.Timing.allCases.compactMap { timing in
-      let value = text(of: timings[timing], for: timing)
-      return invocation.setting(flag(timing), to: value, beside: neighbors)
-        ?? argumentList.map { .setFlag(flagSet: $0, name: flag(timing), value: value) }
+      if hasWrittenTiming { return change(timing, to: timings[timing]) }
+
+      let value = GoDuration.format(timings[timing])
+      return argumentList.map { .setFlag(flagSet: $0, name: flag(timing), value: value) }
     }
     return changes.isEmpty ? nil : changes
   }
@@ -195,9 +215,8 @@ final class ElectingComponent {
   /// Returns changes that set a duration, including in a kubeadm config that has the same value as
   /// the manifest, because kubeadm regenerates the manifest from it.
   private func changes(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> [Change] {
-    guard let change = change(timing, to: nanoseconds),
-      case .setFlag(let editedSet, _, let value) = change
-    else { return [] }
+    guard let change = change(timing, to: nanoseconds) else { return [] }
+    guard case .setFlag(let editedSet, _, let value) = change else { return [change] }
 
     // Compare the flag sets by this duration, or by another one if this one is being added.
     let sets = view.cluster.flagSets

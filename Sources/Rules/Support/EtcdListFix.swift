@@ -33,6 +33,34 @@ struct EtcdListFix {
       madeUp: writer.madeUpHosts + addresses.map(MadeUpValue.init(address:)))
   }
 
+  /// Offers the member on the API server's own node, if a full list would miss the limit on the takeover time. It
+  /// becomes the fix if no lease timings can make up for the full list.
+  func offerLocalMember(in violation: inout Violation) {
+    let isStacked = cluster.apiServers.allSatisfy { server in
+      server.node != nil && cluster.etcd.voters.contains { $0.node == server.node }
+    }
+    guard isStacked, case .flag(let set) = server.servers.source,
+      let template = server.servers.endpoints.firstResult(\.url)
+    else { return }
+
+    let url = "\(template.scheme ?? "https")://127.0.0.1:\(template.port)"
+    let title = "list only the local member, \(url), in \(view.endpointsSetting(of: server))"
+    switch view.failover.leaseChoiceAfterLongerLists {
+    case .set:
+      violation.notes.append(
+        "with every member listed, the failover limit needs shorter lease timings; to avoid that, \(title)"
+      )
+    case .impossible:
+      violation.notes.append("with every member listed, no lease timings meet the failover limit")
+      violation.setFix(
+        by: Fix(title, safety: .unsafe, [.setFlag(flagSet: set, name: "etcd-servers", value: url)]))
+      violation.listsMembersInSpec = false
+      violation.fixRisk =
+        "each member must listen on 127.0.0.1, and its API server then goes down with it"
+    case .keep, .unknown, nil: break
+    }
+  }
+
   /// Sets a fix that adds made-up addresses to a list whose endpoints cannot be matched to members.
   func addPlaceholders(to violation: inout Violation, count: Int) {
     let listed = server.servers.endpoints.map(\.text.value).uniqued

@@ -14,6 +14,11 @@ struct TakeoverAdvice {
     "state the values of etcd's --election-timeout and --heartbeat-interval, or add the file that sets them"
 
   func add(to violation: inout Violation) {
+    guard view.cluster.allowsRetiming else {
+      addCauses(to: &violation, given: .keep)
+      return addHelpForManagedTimings(to: &violation)
+    }
+
     let choice = view.failover.leaseChoice(within: limit.value)
     addCauses(to: &violation, given: choice)
 
@@ -24,14 +29,15 @@ struct TakeoverAdvice {
       if view.failover.awaitsLongerLists {
         violation.notes.append("this assumes that --etcd-servers is corrected to list every member")
       }
-      violation.help = help(for: shortest)
+      let wayOut = WayOut(toMeet: limit.value, in: view.failover)
+      violation.notes +=
+        (wayOut?.retiming?.timings).flatMap(effectOfShorterDeadline).map { [$0] } ?? []
+      violation.help = help(for: shortest, or: wayOut)
     case .set(let timings, _):
-      let title = Remedy.retime(slow, timings).text
-      violation.help = title
+      let retiming = LeaseFix(setting: timings, on: slow, in: view)
+      violation.help = retiming.help
+      violation.fix = retiming.fix
       violation.notes += unseenComponentNotes + tradeOffs(of: timings)
-      if let changes = changes(setting: timings) {
-        violation.setFix(title, safety: .unsafe, changes)
-      }
     }
   }
 
@@ -51,13 +57,9 @@ struct TakeoverAdvice {
 
   /// Returns a note on each price of new timings that the finding does not make obvious.
   private func tradeOffs(of timings: LeaseTimings) -> [String] {
-    var notes = [view.failover.reasonForLongLease(in: timings, of: slow)].compactMap(\.self)
-    let shortensDeadline = electors.contains {
-      ($0.election.renewDeadline.value ?? 0) > timings.renewDeadline
-    }
-    if shortensDeadline, let effect = view.cluster.managingTool?.effectOfLostLease {
-      notes.append(effect)
-    }
+    var notes = [
+      view.failover.reasonForLongLease(in: timings, of: slow), effectOfShorterDeadline(in: timings),
+    ].compactMap(\.self)
 
     if timings.retryPeriod < LeaseTimings.second {
       notes.append(
@@ -68,6 +70,14 @@ struct TakeoverAdvice {
       notes.append(Stall.restartAfterLeaderLoss)
     }
     return notes
+  }
+
+  /// Returns the installer's own effect of a lost lease, if new timings make that more likely.
+  private func effectOfShorterDeadline(in timings: LeaseTimings) -> String? {
+    let shortensDeadline = electors.contains {
+      ($0.election.renewDeadline.value ?? 0) > timings.renewDeadline
+    }
+    return shortensDeadline ? view.cluster.managingTool?.effectOfLostLease : nil
   }
 
   private func addCauses(to violation: inout Violation, given choice: LeaseChoice) {
@@ -101,34 +111,31 @@ struct TakeoverAdvice {
     GoDuration.format(Int64((seconds * 1000).rounded()) * 1_000_000)
   }
 
-  private func help(for shortest: ShortestTakeover) -> String {
+  // MARK: Help
+
+  private func instruction(raisingLimitTo text: String) -> String {
     let setting = view.file(limit.span.file) == nil ? "--failover" : "`controllerTakeover`"
-    let raise = "raise \(setting) to \(shortest.text)"
-    return shortest.wayOut(for: view.assessment).map { "\(raise), or \($0)" } ?? raise
+    return "raise \(setting) to \(text)"
   }
 
-  /// Returns the changes that give every slow replica the timings, or `nil` if one has no place for them.
-  private func changes(setting timings: LeaseTimings) -> [Change]? {
-    var changes: [Change] = []
-    var unplaced: [ElectingComponent] = []
-    for elector in electors {
-      if let own = elector.changes(setting: timings) {
-        changes += own
-      } else {
-        unplaced.append(elector)
-      }
+  /// Returns the two ways out of an impossible limit, each of which is enough: other changes, or a longer limit.
+  private func help(for shortest: ShortestTakeover, or wayOut: WayOut?) -> String {
+    var raise = instruction(raisingLimitTo: shortest.text)
+    if case .set(let timings, _) = view.failover.leaseChoice(within: shortest.limit) {
+      raise += " and set \(timings.phrase)"
     }
-    if unplaced.isEmpty { return changes.isEmpty ? nil : changes.uniqued }
+    return wayOut.map { "\($0.text); or else \(raise)" } ?? raise
+  }
 
-    // Flags in a spec would not change a component that runs from other config.
-    let hasOtherConfig = unplaced.flatMap(\.invocation.layers).contains {
-      view.cluster.flagSets[$0].format != .haplan
+  /// Advises the limit that the current timings meet.
+  private func addHelpForManagedTimings(to violation: inout Violation) {
+    let seconds = slow.compactMap { view.assessment.takeover(of: $0).latestSeconds }.max() ?? 0
+    let leases = slow.map { component in
+      let lease = view.cluster.defaultLeaseTimings(of: component).lease / LeaseTimings.second
+      return "\(lease)s for \(component.program)"
     }
-    guard !hasOtherConfig, let document = view.cluster.documentsStatingMachines.first,
-      document.isSpec
-    else { return nil }
-
-    let components = slow.filter(unplaced.map(\.invocation.component).contains)
-    return changes.uniqued + [.addLeaseTimings(timings, on: components, in: document)]
+    violation.notes.append(
+      "OpenShift's operators manage the lease timings, and set a lease of \(Words.listed(leases))")
+    violation.help = instruction(raisingLimitTo: "\(view.assessment.takeoverDigits(seconds))s")
   }
 }

@@ -53,6 +53,12 @@ extension Cluster {
         $0.layers.contains(flagSet)
       }
     }
+    for case .addFlags(let flags, let sections) in fix.changes {
+      for section in sections.map(\.value) {
+        let taken = flags.filter { section.takes($0.name) }
+        fixed = fixed.setting(taken.map { ($0.name, $0.value) }, of: section.component)
+      }
+    }
     return fixed
   }
 }

@@ -238,6 +238,20 @@ assert "n4" not in told["etcd-servers-incomplete"]["message"], told
     "textDocument": {"uri": uri}, "range": told["etcd-even-member-count"]["range"], "context": {"only": ["quickfix"]}})["result"]
 odd = applied(even, action["edit"]["changes"][uri])
 assert "10.0.0.4" not in odd and "https://10.0.0.3:2379" in odd, odd
+
+# No quick fix changes another setting through an alias.
+aliased = """etcd: stacked
+controlPlane:
+  count: 3
+  controllerManager: {flags: {leader-elect-lease-duration: &short 10s, node-monitor-period: *short}}
+"""
+client.notify("textDocument/didChange", {
+    "textDocument": {"uri": uri, "version": 2}, "contentChanges": [{"text": aliased}]})
+told = {d["code"]: d for d in client.diagnostics(uri)["diagnostics"]}
+actions = client.request("textDocument/codeAction", {
+    "textDocument": {"uri": uri}, "range": told["leader-elect-lease-not-greater-than-renew"]["range"],
+    "context": {"only": ["quickfix"]}})["result"]
+assert all("&short 10s" in applied(aliased, a["edit"]["changes"][uri]) for a in actions), actions
 client.process.kill()
 
 # Exiting without a shutdown is an error, and so is a malformed message.

@@ -12,6 +12,10 @@ import Testing
 /// Files in a temporary directory, on which `check` and the command that it recommends can run.
 final class AdvisedFiles {
   private let directory: TemporaryDirectory
+  /// The value of `--failover` in seconds.
+  var failoverLimit: Int64?
+  /// The value of `--select`.
+  var selected: Set<String> = []
 
   init(_ files: [String: String]) throws { directory = try TemporaryDirectory(files: files) }
 
@@ -20,6 +24,8 @@ final class AdvisedFiles {
   func path(of name: String) -> String { directory.file(name).path }
 
   func write(_ text: String, to name: String) throws { try directory.write(name, text) }
+
+  func read(_ name: String) throws -> String { try directory.read(name) }
 
   /// The contents of `c.yaml`.
   var text: String {
@@ -30,6 +36,8 @@ final class AdvisedFiles {
     var options = Options()
     options.paths = [directory.url.path]
     options.jobs = 1
+    options.takeoverLimit = failoverLimit.map { $0 * LeaseTimings.second }
+    options.selected = selected
     return options.withConfiguredBaseline
   }
 

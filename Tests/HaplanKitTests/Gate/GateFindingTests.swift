@@ -80,7 +80,7 @@ import Testing
     GateRow(
       "the fix comes before the way to accept the risk", stacked("count: 3"),
       stacked("count: 3, scheduler: {flags: {leader-elect-lease-duration: 14.5s}}"), fails: true,
-      says: ["fix raise --leader-elect-lease-duration to 15s If this is deliberate"]),
+      says: ["help raise --leader-elect-lease-duration to 15s If this is deliberate"]),
     GateRow(
       "a stricter profile", stacked("count: 1"), stacked("count: 1") + .policy("profile: prod"),
       fails: true,

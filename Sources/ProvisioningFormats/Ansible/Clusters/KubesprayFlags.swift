@@ -108,7 +108,24 @@ extension KubesprayReader {
       }
     }
     readExtraVariables()
+    part.stated.flagSections = flagSections
     if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousAuthDisabled() }
+  }
+
+  /// The variables that can take lease timings. A mapping that exists is extended in its own file, because Ansible
+  /// does not merge two definitions.
+  private var flagSections: [Located<FlagSection>] {
+    let documents = files.variables(
+      in: "group_vars", ofAll: ["all", "kube_control_plane", "k8s_cluster"])
+    let usual = documents.last { $0["kube_version"] != nil || $0["cluster_name"] != nil }
+
+    return Component.electing.flatMap(InstallerConfig.kubespray.sections).compactMap { section in
+      guard let variable = section.keys.first.flatMap(clusterVariable) else {
+        return (usual ?? documents.last).map { Located(section, $0.span) }
+      }
+      let owner = files.documents.first { $0.span.contains(variable.nameSpan) }
+      return owner.map { Located(section, $0.span) }
+    }
   }
 
   /// Reads the scheduler's extra leader election options. They form a separate flag set, so that a fix

@@ -274,9 +274,11 @@ struct EtcdServersIncomplete: Rule {
 
     let additions = areNamesKnown ? Words.listed(names) : "the missing members"
     violation.help = "add \(additions) to \(view.endpointsSetting(of: server))"
-    EtcdListFix(server: server, view: view).add(to: &violation, missing: missing, names: additions)
+    let listFix = EtcdListFix(server: server, view: view)
+    listFix.add(to: &violation, missing: missing, names: additions)
 
     addStrayNameAdvice(to: &violation, for: server, missingNames: names, view)
+    listFix.offerLocalMember(in: &violation)
   }
 
   /// Adds advice for the hostnames in a list that match no machine, if there are any. Each is either

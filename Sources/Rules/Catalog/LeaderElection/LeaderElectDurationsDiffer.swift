@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectDurationsDiffer: Rule {
@@ -64,7 +65,7 @@ struct LeaderElectDurationsDiffer: Rule {
     violation.related = drift.related { duration in "lease duration \(duration)" }
     violation.timedComponents = [component]
     violation.help = "set the same --\(Self.leaseFlag) on all replicas"
-    violation.fix = fixAligningLeases(of: candidates.map { view.election(of: $0.invocation) })
+    violation.fix = fixAligningLeases(of: candidates.map { view.election(of: $0.invocation) }, view)
     return violation
   }
 
@@ -81,11 +82,21 @@ struct LeaderElectDurationsDiffer: Rule {
   /// Returns a fix that applies the majority's lease duration, or else the longest, to all
   /// replicas. Returns `nil` if a replica to change lacks the flag, has unknown timings, or needs a
   /// longer lease.
-  private func fixAligningLeases(of elections: [LeaderElection]) -> Fix? {
+  private func fixAligningLeases(of elections: [LeaderElection], _ view: ClusterView) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
     guard let targetLease = leases.majority ?? leases.max(),
       let reference = elections.first(where: { $0.lease.value == targetLease })
     else { return nil }
+
+    if let shared = reference.timings {
+      let component = reference.invocation.component
+      guard let chosen = view.failover.leaseChoice(matching: shared, of: component) else {
+        return nil
+      }
+      if chosen != shared {
+        return LeaseFix(setting: chosen, on: [component], in: view).fix
+      }
+    }
 
     // Keep the user's spelling of the duration, such as `60s` rather than `1m`.
     let writtenText = reference.invocation.flag(Self.leaseFlag)?.flag.text

@@ -4,7 +4,7 @@ import Syntax
 
 struct KubeVIPLeaseRatio: Rule {
   private static let etcd = Grade.warningExceptInLab.only(
-    "if the renew deadline does not exceed etcd's election timeout")
+    "if the renew deadline does not outlast an etcd election or a dead listed member")
   private static let narrowMarginGrade = Grade.advice.only(
     "if it does not exceed twice the election timeout")
 
@@ -16,7 +16,8 @@ struct KubeVIPLeaseRatio: Rule {
       kube-vip uses client-go leader election to choose the node that holds the virtual IP. It exits \
       at startup, leaving the virtual IP unassigned, unless the lease duration exceeds the renew \
       deadline and the renew deadline exceeds 1.2 times the retry period. If an etcd election outlasts \
-      the renew deadline, a healthy node drops the virtual IP.
+      the renew deadline, a healthy node drops the virtual IP. It can also do so while its API server \
+      keeps using a dead etcd member, which takes 10 s if --etcd-servers lists several.
       """,
     remedy: """
       Keep vip_leaseduration > vip_renewdeadline > 1.2 times vip_retryperiod, for example 15, 10 and \
@@ -114,20 +115,43 @@ struct KubeVIPLeaseRatio: Rule {
         [\.renewDeadline, \.retryPeriod], facts, fix: fix(for: timings, facts, in: view))
     }
 
-    // Without a file that shows etcd's timeout, only defaults would be compared.
-    guard let first = facts.first, first.renewDeadline.isStated || first.lease.isStated,
-      view.etcdProcesses.contains(where: { $0.timing.election.value != nil }),
-      let timeout = view.cluster.longestElectionTimeout,
-      Stall.etcdElection(timeoutMilliseconds: timeout).outlasts(
-        renewDeadline: timings.renewDeadline)
-    else { return nil }
+    guard let first = facts.first, first.renewDeadline.isStated || first.lease.isStated else {
+      return nil
+    }
+    let span = first.renewDeadline.span ?? first.span
+    let stalls = reportedStalls(outlasting: timings, in: view)
+    for case .etcdElection(let timeout) in stalls {
+      return electionViolation(of: timings, timeout: timeout, at: span)
+    }
+    guard stalls.contains(.deadMember) else { return nil }
 
+    var violation = Violation(
+      "kube-vip's \(renewDeadline) is shorter than the \(Stall.deadMemberSeconds) s for which an API "
+        + "server keeps using a dead etcd member, so losing a member can drop the VIP", at: span)
+    violation.grade = Self.etcd
+    return violation
+  }
+
+  /// Returns the stalls that outlast the renew deadline, except those that only defaults would be compared with.
+  private func reportedStalls(outlasting timings: LeaseTimings, in view: ClusterView) -> [Stall] {
+    view.failover.etcdStalls.filter { stall in
+      guard stall.outlasts(renewDeadline: timings.renewDeadline) else { return false }
+      if stall == .deadMember { return timings != Self.manifestDefaults }
+      return view.etcdProcesses.contains { $0.timing.election.value != nil }
+    }
+  }
+
+  /// Reports a renew deadline that an election outlasts. `timeout` is the election timeout in milliseconds.
+  private func electionViolation(of timings: LeaseTimings, timeout: Int64, at span: Span)
+    -> Violation
+  {
+    let renewDeadline = "renew deadline (\(seconds(timings.renewDeadline))s)"
     let isCertain = timings.renewDeadline <= timeout * 1_000_000
     var violation = Violation(
       "kube-vip's \(renewDeadline) " + (isCertain ? "must exceed" : "should exceed twice")
         + " etcd's election timeout (\(DetectionLimit.text(timeout))), or an etcd election "
         + (isCertain ? "drops" : "can drop") + " the VIP",
-      at: first.renewDeadline.span ?? first.span)
+      at: span)
     violation.grade = isCertain ? Self.etcd : Self.narrowMarginGrade
     return violation
   }
@@ -157,6 +181,7 @@ struct KubeVIPLeaseRatio: Rule {
   {
     let longer = view.failover.leaseChoices(correcting: .overlap, in: timings, of: nil).first
     if let longer, longer == timings.with(lease: longer.lease),
+      longer == Self.manifestDefaults || reportedStalls(outlasting: longer, in: view).isEmpty,
       let changes = changes(setting: longer, in: facts)
     {
       return Fix("raise the lease duration to \(seconds(longer.lease))s", safety: .safe, changes)

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LBDetectionTime: Rule {
@@ -137,9 +138,30 @@ struct LBDetectionTime: Rule {
       if !changes.isEmpty {
         violation.setFix(
           model == nil ? usual : "match the faster health checks", safety: .unsafe, changes)
+      } else if model == nil, isAsQuickAsAdvised(check) {
+        violation.help = helpRaisingLimit(above: excess, view)
       }
       return violation
     }
+  }
+
+  private func isAsQuickAsAdvised(_ check: HealthCheck) -> Bool {
+    guard let interval = check.interval.value, let fall = check.fall.value else { return false }
+    return interval <= Self.wantedInterval && fall <= Self.recommendedFall
+  }
+
+  /// Returns the help for a health check that should not be quicker, so that the other side has to wait longer.
+  private func helpRaisingLimit(above excess: DetectionLimit.Excess, _ view: ClusterView) -> String
+  {
+    let detection = DetectionLimit.text(excess.detection)
+    if excess.isGracePeriod { return "raise --node-monitor-grace-period above \(detection)" }
+
+    let electors = view.electingComponents.filter {
+      view.failover.componentsUsingEndpoint.contains($0.invocation.component)
+    }
+    let steps = electors.compactMap { $0.fixes(for: .stall, safety: .unsafe).first?.title }.uniqued
+    guard !steps.isEmpty else { return "raise --leader-elect-renew-deadline above \(detection)" }
+    return ImprovementWording.joined(steps)
   }
 
   /// Returns changes that lower slow timings to those of `model`, or else to short defaults.

@@ -119,7 +119,7 @@ extension ClusterView {
   fileprivate func hasRealCommandLine(_ invocation: Invocation) -> Bool {
     invocation.layers.contains { layer in
       let set = cluster.flagSets[layer]
-      return [.commandLine, .argumentList].contains(set.style) && set.format != .haplan
+      return set.style.isCommand && set.format != .haplan
     }
   }
 }

@@ -1,0 +1,111 @@
+public import Syntax
+
+/// The keys of an installer's config that pass flags to one component. They need not exist in a file yet.
+public struct FlagSection: Sendable, Hashable {
+  /// The way in which the section lists flags.
+  public enum Form: Sendable, Hashable {
+    /// Entries `name: "value"`.
+    case mapping
+    /// Items `{name: …, value: …}`.
+    case nameValueList
+    /// Items `name=value`.
+    case assignmentList
+    /// A key of its own for each flag, by flag name. The section takes no other flag.
+    case fields([String: String])
+  }
+
+  public let component: Component
+  /// The keys that lead to the section, outermost first.
+  public let keys: [String]
+  public let form: Form
+
+  public init(of component: Component, at keys: [String], form: Form) {
+    self.component = component
+    self.keys = keys
+    self.form = form
+  }
+
+  /// Returns whether the section can set a flag.
+  public func takes(_ flag: String) -> Bool {
+    guard case .fields(let names) = form else { return true }
+    return names[flag] != nil
+  }
+
+  /// Whether each flag has a key of its own.
+  public var hasFields: Bool { if case .fields = form { true } else { false } }
+
+  /// Returns the names of the keys that set some flags, such as `scheduler.extraArgs`.
+  public func names(setting flags: [String]) -> [String] {
+    guard case .fields(let fields) = form else {
+      return [keys.suffix(2).joined(separator: ".")]
+    }
+    return flags.compactMap { fields[$0] }.map { (keys + [$0]).joined(separator: ".") }
+  }
+
+  /// Returns the section with those of the flags that it takes, inside the mappings that lead to it.
+  package func data(setting flags: [FlagAssignment]) -> JSONValue {
+    let section: JSONValue =
+      switch form {
+      case .mapping: .object(flags.map { ($0.name, .text($0.value)) })
+      case .nameValueList: .list(flags.map { ["name": .text($0.name), "value": .text($0.value)] })
+      case .assignmentList: .texts(flags.map { "\($0.name)=\($0.value)" })
+      case .fields(let names):
+        .object(
+          flags.compactMap { flag in
+            let value = Int(flag.value).map(JSONValue.integer) ?? .text(flag.value)
+            return names[flag.name].map { ($0, value) }
+          })
+      }
+    return keys.reversed().reduce(section) { inner, key in .object([(key, inner)]) }
+  }
+}
+
+/// A flag and the value that it is to get.
+public struct FlagAssignment: Sendable, Hashable {
+  public let name: String
+  public let value: String
+
+  public init(_ name: String, _ value: String) {
+    self.name = name
+    self.value = value
+  }
+}
+
+extension LeaseTimings {
+  /// The flags that set the timings of a controller manager or a scheduler.
+  public var assignments: [FlagAssignment] {
+    LeaderElection.Timing.allCases.map { FlagAssignment($0.flag, GoDuration.format(self[$0])) }
+  }
+}
+
+extension Cluster {
+  /// Returns the indices of the flag sets that a section holds. A section with fields has none of its own.
+  public func flagSets(in section: Located<FlagSection>) -> [Int] {
+    guard !section.value.hasFields else { return [] }
+
+    return flagSets.indices.filter { index in
+      let set = flagSets[index]
+      let isInside =
+        set.anchor.file == section.span.file && section.span.range.contains(Int(set.anchor.start))
+      let isList = [.nameValueList, .assignmentList, .mapping(stringsOnly: true)].contains(
+        set.style)
+      return set.component == section.value.component && isInside && isList
+    }
+  }
+}
+
+extension JSONValue {
+  /// Returns this object with the keys of another. Objects under the same key are merged too.
+  package func merging(_ other: JSONValue) -> JSONValue {
+    guard case .object(var entries) = self, case .object(let added) = other else { return other }
+
+    for (key, value) in added {
+      if let index = entries.firstIndex(where: { $0.key == key }) {
+        entries[index].value = entries[index].value.merging(value)
+      } else {
+        entries.append((key, value))
+      }
+    }
+    return .object(entries)
+  }
+}
