@@ -44,15 +44,9 @@ package struct FixAdvice {
 
     // The recommended command must be able to read the same inputs, which rules out standard input.
     let canRecommend = options.isRepeatable && report.problems.isEmpty
-    if canRecommend {
-      let run =
-        runImproveKeepingAcceptances(for: report)
-        ?? (isTopologyOnly ? nil : runCheckFix(for: report))
-      if let run { report = recommending(run, in: report) }
-    }
+    let run = canRecommend ? bestRun(for: report, isTopologyOnly: isTopologyOnly) : nil
+    report = run.flatMap { recommending($0, in: report) } ?? verified(report)
 
-    report.findings = FixVerifier(list, reading: reading, options: options)
-      .verified(report.findings)
     if canRecommend, !isTopologyOnly, hasUnsafeFixToPreview(report) {
       report.previewCommand = options.command(["check", "--diff", "--unsafe-fixes"])
     }
@@ -71,12 +65,23 @@ package struct FixAdvice {
     }
   }
 
-  private func recommending(_ run: Run, in report: CheckReport) -> CheckReport {
-    let count = fixedCount(report, after: run)
-    guard count > 0 else { return report }
+  private func verified(_ report: CheckReport) -> CheckReport {
+    var report = report
+    report.findings = FixVerifier(list, reading: reading, options: options)
+      .verified(report.findings)
+    return report
+  }
+
+  /// Returns the report with a command and with verified fixes, or `nil` if the command fixes nothing.
+  private func recommending(_ run: Run, in report: CheckReport) -> CheckReport? {
+    guard fixedCount(report, after: run) > 0 else { return nil }
 
     var report = report
     report.findings = FixAttribution(run.result, to: report, leaving: run.after).findings
+    report = verified(report)
+
+    // Repeated findings are merged only if they have the same fixes, so they are counted as they are shown.
+    let count = fixedCount(report, after: run)
     report.recommend(
       .init(run.command, fixedCount: count),
       changed: Set(run.result.topologyChanges.map(\.cluster)), fixed: run.result.changedClusters)
@@ -84,6 +89,10 @@ package struct FixAdvice {
   }
 
   // MARK: Choosing
+
+  private func bestRun(for report: CheckReport, isTopologyOnly: Bool) -> Run? {
+    runImproveKeepingAcceptances(for: report) ?? (isTopologyOnly ? nil : runCheckFix(for: report))
+  }
 
   /// Runs `check --fix`, if a finding has a fix.
   private func runCheckFix(for report: CheckReport) -> Run? {
