@@ -75,7 +75,7 @@ extension FailoverModel {
 
     guard let limit = cluster.stated.requirements?.controllerTakeover?.value, !hasUnknownWait
     else { return shared }
-    // The defaults are no slower than they have to be, even if no timings meet the limit.
+    // The defaults stay acceptable even if no timings meet the limit.
     return shared == .standard || model.meets(limit, with: shared, for: component) ? shared : nil
   }
 

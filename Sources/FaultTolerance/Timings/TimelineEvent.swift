@@ -27,7 +27,7 @@ package struct TimelineEvent: Sendable {
   /// An event happens if `element` goes down while none of `unless` is.
   package typealias Trigger = (element: Element, unless: [Element])
 
-  /// A further condition: the failure takes down one of `elements`, or none of them if `isMet` is false.
+  /// Another condition: the failure takes down one of `elements`, or none of them if `isMet` is false.
   package typealias Condition = (elements: Set<Element>, isMet: Bool)
 
   package let kind: Kind

@@ -127,7 +127,7 @@ import Testing
       "more nodes, and a single load balancer that is new", stacked("count: 1"),
       withBalancer(nodes: 3), fails: true),
     GateRow(
-      "more nodes, and a fault that is no single point of failure",
+      "more nodes, and a fault that is not a single point of failure",
       withBalancer(nodes: 1, balancers: 2),
       withBalancer(nodes: 4, balancers: 2), fails: true),
     GateRow(

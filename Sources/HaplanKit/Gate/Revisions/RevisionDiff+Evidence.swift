@@ -23,7 +23,7 @@ extension RevisionDiff {
   }
 
   /// Returns whether the user compares config with a running cluster. In a repository's history, a change that
-  /// deletes the config and leaves saved output is no such comparison.
+  /// deletes the config and leaves saved output is not such a comparison.
   func comparesDesign(_ before: Cluster, withRunning after: Cluster) -> Bool {
     !base.isRunning(before) && head.isRunning(after) && (!base.isHistory || head.isCollected(after))
   }

@@ -3,7 +3,7 @@ internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
-/// The timings that a change may choose because it repairs a finding about them: any that are no slower than
+/// The timings that a change may choose because it repairs a finding about them: any that are not slower than
 /// haplan's own fix, or than the defaults.
 struct TimingRepairs {
   /// The components whose timings had a finding that the change repairs.

@@ -76,7 +76,7 @@ extension RevisionDiff.Side {
   /// Returns the paths of the files that may give facts which a cluster lacks, or which `.haplan.yaml` stands in for.
   func unevaluatedPaths(of cluster: Cluster) -> [String] {
     let places = cluster.unevaluated.compactMap { reading.file($0.span.file)?.path }
-    // Whatever lies beside an overlay may be one of its patches.
+    // Any file next to an overlay may be one of its patches.
     let patches = cluster.hasMissingFact(on: .overlay) ? paths(beside: places) : []
 
     let declaration = cluster.stated.declaration
