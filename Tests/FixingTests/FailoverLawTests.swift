@@ -96,8 +96,9 @@ import Testing
       #expect(newSeconds <= max(oldSeconds, Double(limit) / 1e9), context)
     }
 
-    // A limit that safe timings can meet is met.
-    if let limit = before.cluster.stated.requirements?.controllerTakeover?.value,
+    // A limit that safe timings can meet is met, unless the installer would revert them.
+    if before.cluster.allowsRetiming,
+      let limit = before.cluster.stated.requirements?.controllerTakeover?.value,
       case .set = before.failover.leaseChoice(within: limit)
     {
       #expect(after.requirements.map(\.status) == [.met], context)
