@@ -44,7 +44,11 @@ package struct FixAttribution {
   /// Gives each finding the fix of its own rule. Returns the fixes for findings that appeared during the run.
   private mutating func assignOwnFixes(_ applied: [FixResult.Entry]) -> [FixResult.Entry] {
     var unassigned = Dictionary(grouping: applied.indices) { applied[$0].finding }
-    for (index, finding) in findings.enumerated() {
+    // A finding without a fix must not take that of another finding with the same identity.
+    let withFixFirst = findings.enumerated().sorted {
+      !$0.element.fixes.isEmpty && $1.element.fixes.isEmpty
+    }
+    for (index, finding) in withFixFirst {
       findings[index].plannedFix = nil
       let identity = identities[index]
       guard let candidates = unassigned[identity], !candidates.isEmpty else { continue }
