@@ -57,7 +57,7 @@ package struct Assembly {
     _ documents: [Document], options: Options, file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
     // The sort is stable, so the documents of one file keep their reader's order.
-    let all = documents.sorted { $0.file < $1.file }.identifiedByBindAddress
+    let all = documents.sorted { $0.file < $1.file }.identifiedByBindAddress.markingKubeadmCommands
     let resolved = resolve(applyingReferences(all, options), options)
     let candidates = removingUnrelated(resolved, options, file).sorted {
       ($0.documents[0].part.anchor, $0.path) < ($1.documents[0].part.anchor, $1.path)
@@ -89,7 +89,7 @@ package struct Assembly {
     _ file: @escaping @Sendable (FileID) -> SourceFile?
   ) -> [Group] {
     let merged = candidates.map {
-      CommonFiles.applyingSharedFiles(RepeatedOutputs.latest($0.documents))
+      CommonFiles.applyingSharedFiles(RepeatedOutputs.latest($0.documents).placingKubeadmCommands)
     }
     let assumed = options.controlPlanes
     let models = options.map(merged.count) { index in

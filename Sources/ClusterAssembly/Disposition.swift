@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Syntax
 
 /// The outcome for one file, and the rule that decided it.
@@ -35,7 +36,18 @@ package struct Exclusion: Sendable {
   package var documents: [Document]
   package let disposition: Disposition
   /// Whether the documents still give the number of nodes, because their replacement lists none.
-  var keepsCount = false
+  package internal(set) var keepsCount = false
+  /// The file that this one is named after, if only its name suggests a copy: `hosts.ini` for `hosts-ha.ini`.
+  var original: String?
+
+  /// The path of the file that is used instead, if there is one.
+  package var displacingPath: String? { disposition.supersededBy ?? original }
+
+  /// Whether the file may decide what is deployed, unlike a sample, a backup or documentation.
+  package var isRealConfig: Bool {
+    (disposition.rule.setsAsideRealConfig || original != nil)
+      && !documents.contains { $0.part.provenance.limit.isIllustration }
+  }
 
   /// Excludes `documents`, which are superseded if `replacement` is given and ignored otherwise.
   package init(
@@ -66,4 +78,9 @@ package struct Exclusion: Sendable {
       Exclusion($0, rule, replacement: replacement($0))
     }
   }
+}
+
+extension Authority {
+  /// Whether facts with this limit only illustrate a cluster.
+  package var isIllustration: Bool { self == .sample || self == .documentation }
 }

@@ -42,6 +42,8 @@ package struct Document: Sendable {
   var isMachineDeclared = false
   /// Whether other files show that the directory of this kubeadm config is a node's.
   var isInNodeDirectory = false
+  /// Whether the document is a kubeadm command, and other files may configure the API server that it starts.
+  var mayRunOnConfiguredNode = false
   /// Whether a file nearby describes etcd, and may or may not belong to the document's cluster.
   var hasEtcdNearby = false
   /// The fragment's missing facts, and those found during assembly.

@@ -6,8 +6,33 @@ package struct Notice: Sendable, Hashable {
   /// The assembly rules that it reports on.
   package let rules: [AssemblyRule]
 
+  /// Whether only `--verbose` prints the notice.
+  package private(set) var isDetail = false
+  /// The paths of a detail that the one line for all details counts.
+  package private(set) var countedPaths: [String] = []
+
   package init(_ text: String, rules: [AssemblyRule] = []) {
     (self.text, self.rules) = (text, rules)
+  }
+
+  /// Returns the notice as one that only `--verbose` prints.
+  package func asDetail(counting paths: [String] = []) -> Notice {
+    var detail = self
+    (detail.isDetail, detail.countedPaths) = (true, paths)
+    return detail
+  }
+
+  /// The word for the `countedPaths`, if they are of a familiar kind.
+  package var countedKind: String? {
+    guard !countedPaths.isEmpty else { return nil }
+    return switch rules.first {
+    case .template: Words.noun("template", for: countedPaths.count)
+    case .example: Words.noun("example", for: countedPaths.count)
+    case .backup: Words.noun("backup", for: countedPaths.count)
+    case .documentation: "documentation"
+    case .testData: "test data"
+    default: nil
+    }
   }
 
   /// Returns the line to print. Only a verbose one names the rules.
@@ -19,25 +44,22 @@ package struct Notice: Sendable, Hashable {
 
 /// The notices that name the files without a verdict, and the rules responsible.
 package enum Notices {
-  /// Returns one line for each rule that excluded facts. `isUsed` says whether other facts of the
-  /// same file are still in use.
-  package static func lines(for exclusions: [Exclusion], isUsed: (FileID) -> Bool) -> [Notice] {
-    let relevant = exclusions.filter {
-      !$0.documents.isEmpty && !$0.disposition.rule.isLossless && !$0.keepsCount
-    }
-    let byRule = Dictionary(grouping: relevant, by: \.disposition.rule)
-    return countLines(for: exclusions.filter(\.keepsCount))
-      + AssemblyRule.allCases.compactMap { rule in
-        guard let found = byRule[rule]?.sorted(by: { $0.file < $1.file }) else { return nil }
-        let paths = found.map { isUsed($0.file) ? "part of \($0.path)" : $0.path }
-        let replacements = found.filter { $0.disposition.supersededBy != $0.path }
-          .compactMap(\.disposition.supersededBy).uniqued
-        let using = replacements.isEmpty ? "" : " in favor of \(list(replacements))"
-        return Notice("ignored \(list(paths))\(using): \(rule.reason)", rules: [rule])
-      }
+  /// Returns the line for the files that one rule excluded. `isUsed` says whether other facts of the
+  /// same file are still in use, and `list` joins paths.
+  package static func line(
+    for exclusions: [Exclusion], rule: AssemblyRule, isUsed: (FileID) -> Bool,
+    list: ([String]) -> String
+  ) -> Notice {
+    let sorted = exclusions.sorted { $0.file < $1.file }
+    let paths = sorted.map { isUsed($0.file) ? "part of \($0.path)" : $0.path }
+    let replacements = sorted.filter { $0.disposition.supersededBy != $0.path }
+      .compactMap(\.disposition.supersededBy)
+    let using = replacements.isEmpty ? "" : " in favor of \(Self.list(replacements))"
+    return Notice("ignored \(list(paths))\(using): \(rule.reason)", rules: [rule])
   }
 
-  private static func countLines(for exclusions: [Exclusion]) -> [Notice] {
+  /// Returns the line for the Terraform that still gives the number of nodes, if there is any.
+  package static func lines(forCounts exclusions: [Exclusion]) -> [Notice] {
     guard !exclusions.isEmpty else { return [] }
 
     let installers = exclusions.compactMap(\.disposition.supersededBy)
@@ -62,6 +84,11 @@ package enum Notices {
     Notice(
       "ignored \(path), because it could belong to \(count == 2 ? "either" : "any") of \(count) "
         + "clusters; list it under `clusters` in .haplan.yaml", rules: [rule])
+  }
+
+  /// Returns all distinct items.
+  package static func fullList(_ items: [String]) -> String {
+    items.uniqued.joined(separator: ", ")
   }
 
   /// Returns the first three distinct items, and the number of the others.

@@ -114,3 +114,8 @@ extension Haplan.Result {
     try json()["problems"] as? [[String: Any]] ?? []
   }
 }
+
+extension String {
+  /// The text without its line wrapping and column padding.
+  package var inOneLine: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+}

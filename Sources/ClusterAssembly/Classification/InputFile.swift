@@ -13,6 +13,8 @@ package struct InputFile: Sendable {
   /// The facts that a template states before it is rendered.
   package var templateDocuments: [Document] = []
   package var backup: BackupMarker?
+  /// The list of machines beside this one that it is named after, if there is one.
+  var original: String?
   /// Whether the file is a spec or a description that cannot be read.
   package var isBrokenCluster = false
   /// The path of the systemd unit that takes precedence over this one.

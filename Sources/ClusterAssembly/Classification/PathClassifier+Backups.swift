@@ -81,12 +81,11 @@ extension PathClassifier {
     }
   }
 
-  /// Returns whether a name extends that of a sibling, as `hosts-v1.ini` extends `hosts.ini`.
-  static func isVariant(_ name: String, among names: Set<String>) -> Bool {
-    guard let dot = name.offset(ofLast: ".") else { return false }
-    return separatorOffsets(in: name).contains { place in
-      place < dot && names.contains(name.slice(to: place) + name.slice(from: dot))
-    }
+  /// Returns the name among `names` that a file's name extends, as `hosts-v1.ini` extends `hosts.ini`.
+  static func original(ofVariant name: String, among names: Set<String>) -> String? {
+    guard let dot = name.offset(ofLast: ".") else { return nil }
+    return separatorOffsets(in: name).filter { $0 < dot }
+      .map { name.slice(to: $0) + name.slice(from: dot) }.first(where: names.contains)
   }
 
   /// The extensions of companion files, such as `k3s.service.env`, which are not backups.
@@ -242,7 +241,8 @@ extension PathClassifier {
 
   /// The words that mark examples, vendored code and local virtual machines.
   private static let sampleWords: Set<String> = [
-    "example", "examples", "sample", "samples", "vendor", "third_party", "ansible_collections",
+    "example", "examples", "sample", "samples", "vendor", "third_party", "contrib",
+    "ansible_collections",
     ".vagrant",
   ]
 

@@ -35,7 +35,8 @@ package struct PlacedObjects {
       }
       others.append(attachment)
       if clusters.count > 1, attachment.objects.areRelevant(among: ClusterObjects()) {
-        notices.append(Notices.line(forTie: path, among: clusters.count, rule: rule))
+        // The webhooks are still checked, without a cluster.
+        notices.append(Notices.line(forTie: path, among: clusters.count, rule: rule).asDetail())
       }
     }
     keepWebhooks(of: others, file: file)

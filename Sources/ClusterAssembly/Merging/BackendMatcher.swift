@@ -11,12 +11,16 @@ struct BackendMatcher {
   private var servers: [Int: Int] = [:]
   /// The API servers by the hosts that a guess paired with them.
   private var guessedServers = HostTable()
+  private let workers: HostTable
+  /// The nodes that run a proxy, which may forward a connection to the API servers.
+  private var proxyNodes: Set<Int> = []
 
   init(
     _ machines: MachineTable, drafts: [BalancerDrafts.Draft], apiServers: [APIServer],
-    members: [Member]
+    members: [Member], workerNames: [String]
   ) {
     self.machines = machines
+    workers = HostTable(workerNames)
     targets = machines.controlPlaneTargets(for: drafts.flatMap { $0.backends.map(\.host) })
     for (index, server) in apiServers.enumerated() {
       if let node = server.node { servers[node] = index }
@@ -26,6 +30,7 @@ struct BackendMatcher {
       for url in (member.peerURLs + member.clientURLs).compactMap({ EndpointURL.parse($0.value) })
       where !url.isLoopback { memberHosts.add(url.host, at: node) }
     }
+    proxyNodes = Set(drafts.compactMap(node(of:)))
   }
 
   func node(at host: String) -> Int? { machines[host] ?? memberHosts[host] }
@@ -43,6 +48,7 @@ struct BackendMatcher {
     if let server = node(of: fact, in: draft).flatMap({ servers[$0] }) {
       return Backend(fact, apiServer: server)
     }
+    if namesOtherMachine(fact) { return Backend(fact, apiServer: nil, namesOtherMachine: true) }
     if let guess = guessedServers[fact.host] {
       return Backend(fact, apiServer: guess, isInferred: true)
     }
@@ -55,6 +61,16 @@ struct BackendMatcher {
     if HostName.isLoopback(fact.host) { return node(of: draft) }
     return node(at: fact.host)
       ?? machines.machine(labeled: fact.label?.value, at: fact.host, among: targets)
+  }
+
+  /// Returns whether a backend's host name is that of a worker or an etcd host that runs no proxy.
+  private func namesOtherMachine(_ fact: BackendFact) -> Bool {
+    let isHostName = IPAddress.parse(fact.host) == nil && !HostName.isLoopback(fact.host)
+    guard isHostName, !machines.balancerHosts.contains(fact.host) else { return false }
+    guard let node = machines[fact.host] else { return workers.contains(fact.host) }
+
+    let isNamedByUser = machines.records[node].naming != .placeholder
+    return isNamedByUser && !machines.nodes[node].isControlPlane && !proxyNodes.contains(node)
   }
 
   private func isStrayName(_ fact: BackendFact, in draft: BalancerDrafts.Draft) -> Bool {
@@ -75,7 +91,7 @@ struct BackendMatcher {
       guard !isForeign else { return [] }
       return zip(draft.backends, nodes).filter { fact, node in
         node == nil && !fact.isBootstrap && !HostName.isLoopback(fact.host)
-          && !isStrayName(fact, in: draft)
+          && !isStrayName(fact, in: draft) && !namesOtherMachine(fact)
       }.map(\.0)
     }.uniqued { HostName.key($0.host) }
 

@@ -41,19 +41,17 @@ extension BalancerDrafts {
     -> KubeVIPFact.Fault?
   {
     guard var fault = fact.kubeVIP?.fault else { return nil }
-    let handlesServices = fault.cause == .controlPlaneOff && !fault.isCertain
-    guard handlesServices else { return fact.isRunning[.kubeVIP] == true ? nil : fault }
+    guard fault.mayBeForServices else { return fact.isRunning[.kubeVIP] == true ? nil : fault }
 
     guard let vip = fact.vip.map({ HostName.addressKey($0.value) }) else { return fault }
     let host = endpoint.map { HostName.addressKey($0.value) }
-    let isAnotherAddress = host != vip && host.flatMap(IPAddress.parse) != nil
     let hasAnotherHolder = all.contains { other in
       let isWorkingKubeVIP =
         other.fact.kubeVIP.map { $0.fault == nil } == true && other.host == nil
       return (other.fact.kind != .kubeVIP || isWorkingKubeVIP)
         && other.fact.vip.map { HostName.addressKey($0.value) } == vip
     }
-    if isAnotherAddress || hasAnotherHolder { return nil }
+    if hasAnotherHolder { return nil }
 
     fault.isCertain = host == vip
     return fault
@@ -119,5 +117,22 @@ extension BalancerDrafts {
     guard let own = IPAddress.parse(host) else { return host != "localhost" }
     guard let wanted = IPAddress.parse(wanted) else { return !own.isLoopback }
     return own == wanted || own.isUnspecified && (isBoth || own.bytes.count == wanted.bytes.count)
+  }
+}
+
+extension KubeVIPFact.Fault {
+  /// Whether the instance lacks `cp_enable`, but may handle Services.
+  fileprivate var mayBeForServices: Bool { cause == .controlPlaneOff && !isCertain }
+}
+
+extension LoadBalancerFact {
+  /// Returns whether this is a kube-vip for Services, with a leftover address that is none of the API's. A DNS
+  /// name may resolve to that address, so it shows nothing.
+  func servesOnlyServices(besides apiAddresses: [Located<String>]) -> Bool {
+    guard kubeVIP?.fault?.mayBeForServices == true, let vip else { return false }
+
+    let addresses = apiAddresses.map { HostName.addressKey($0.value) }
+    return addresses.contains { IPAddress.parse($0) != nil }
+      && !addresses.contains(HostName.addressKey(vip.value))
   }
 }

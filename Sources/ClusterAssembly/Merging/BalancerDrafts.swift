@@ -33,7 +33,9 @@ struct BalancerDrafts {
     machines: MachineTable
   ) {
     let sources = Self.sources(in: documents, machines: machines)
-    all = sources.configured
+    let apiAddresses =
+      (endpoint.map { [$0] } ?? []) + (userList ?? sources.described.map(\.fact)).compactMap(\.vip)
+    all = sources.configured.filter { !$0.fact.servesOnlyServices(besides: apiAddresses) }
     guesses.choices = machines.guesses.choices
     all.mergeHoldersIntoProxies(endpoint: endpoint, machines: machines)
     mergeAWSOutputs()

@@ -34,7 +34,8 @@ extension ClusterBuilder {
     let drafts = BalancerDrafts(
       documents, userList: declared, endpoint: endpoint, machines: machines)
     var matcher = BackendMatcher(
-      machines, drafts: drafts.all, apiServers: apiServers, members: members)
+      machines, drafts: drafts.all, apiServers: apiServers, members: members,
+      workerNames: documents.flatMap(\.part.stated.workerNames))
     conflicts += drafts.conflicts
     machines.guesses.append(drafts.guesses)
     for node in declared?.compactMap(\.node) ?? [] where matcher.node(at: node.value) == nil {

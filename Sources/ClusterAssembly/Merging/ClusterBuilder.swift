@@ -363,7 +363,8 @@ extension StatedFacts {
     marks += other.marks
     uncheckedTemplates += other.uncheckedTemplates
     uncheckedGroups += other.uncheckedGroups
-    overlappingGroups += other.overlappingGroups
+    rivals += other.rivals
+    unnamedNodePort = unnamedNodePort ?? other.unnamedNodePort
     kubeadmTemplateWithoutEndpoint =
       kubeadmTemplateWithoutEndpoint ?? other.kubeadmTemplateWithoutEndpoint
   }

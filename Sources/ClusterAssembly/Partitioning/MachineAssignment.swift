@@ -30,16 +30,16 @@ enum MachineAssignment {
         others.append(index)
         continue
       }
-      result[index].machine = used.reserve(name, roles: roles(of: documents[index].part))
+      result[index].machine = used.reserve(name, roles: roles(of: documents[index]))
     }
     // An unnamed component applies to all machines if it occurs once, and to each in turn
     // otherwise.
     let machines = used.names
     let counts = Dictionary(
-      others.flatMap { roles(of: documents[$0].part) }.map { ($0, 1) }, uniquingKeysWith: +)
+      others.flatMap { roles(of: documents[$0]) }.map { ($0, 1) }, uniquingKeysWith: +)
     for index in others {
       let part = documents[index].part
-      let roles = roles(of: part)
+      let roles = roles(of: documents[index])
       // A bare command line gets a machine of its own.
       let isElector =
         part.balancers.isEmpty && part.members.isEmpty && !machines.isEmpty
@@ -162,16 +162,21 @@ enum MachineAssignment {
     return (proxy ?? documents.first).map { PathName.stem($0.path) }
   }
 
-  /// Returns a fragment's roles. RKE2 and k3s generate their component manifests from their config,
-  /// so they count as a single role.
-  private static func roles(of part: ClusterFragment) -> Set<String> {
-    part.format == .k3s && !part.roles.isEmpty ? [FormatName.k3s.rawValue] : part.roles
+  /// Returns a document's roles. RKE2 and k3s generate their component manifests from their config,
+  /// so they count as a single role. So does a kubeadm command beside the manifests that it generates.
+  private static func roles(of document: Document) -> Set<String> {
+    let part = document.part
+    if part.stated.kubeadmCommand != nil {
+      let componentRoles = document.mayRunOnConfiguredNode ? [] : part.roles
+      return componentRoles.union([FormatName.kubeadm.rawValue])
+    }
+    return part.format == .k3s && !part.roles.isEmpty ? [FormatName.k3s.rawValue] : part.roles
   }
 
   /// Returns whether the documents must belong to several machines, such as when a role occurs
   /// twice.
   static func spansMultipleMachines(_ documents: [Document]) -> Bool {
-    let allRoles = documents.flatMap { roles(of: $0.part) }
+    let allRoles = documents.flatMap { roles(of: $0) }
     if Set(allRoles).count < allRoles.count { return true }
     // A process and its config on one machine have the same address.
     func hints(_ isRunning: Bool) -> Set<String> {

@@ -33,9 +33,11 @@ struct BackupFilter {
     return groups.values.flatMap { group -> [Exclusion] in
       guard let rule = filter.rule(ignoring: SuspectGroup(group)) else { return [] }
       return group.map { file in
-        Exclusion(
+        var exclusion = Exclusion(
           file: file.id, path: file.path, documents: file.documents, rule: rule,
           replacement: rule == .symlink ? file.backup?.path : nil)
+        exclusion.original = file.original
+        return exclusion
       }
     }.sorted { $0.file < $1.file }
   }
@@ -94,9 +96,12 @@ struct BackupFilter {
     for index in lists {
       let path = files[index].path
       let siblings = names[PathName.directory(of: path)] ?? []
-      if PathClassifier.isVariant(PathName.base(path), among: siblings) {
-        files[index].backup = BackupMarker(path: path)
+      let name = PathName.base(path)
+      guard let original = PathClassifier.original(ofVariant: name, among: siblings) else {
+        continue
       }
+      files[index].backup = BackupMarker(path: path)
+      files[index].original = path.dropLast(name.count) + original
     }
     return files
   }

@@ -76,6 +76,10 @@ public struct StatedFacts: Sendable {
   public var installer: Installer?
   /// Whether the input has a kubeadm ClusterConfiguration, which shows every flag that differs from its default.
   public var hasKubeadmSettings = false
+  /// The kubeadm command that the fragment was read from. Only fragments set this.
+  @Boxed public var kubeadmCommand: KubeadmCommandFact?
+  /// The API server's port on a node that the input does not name, if it is not the default. Each node sets its own.
+  @Boxed public var unnamedNodePort: Located<Int>?
   /// The sections that can take lease timings, each located at the mapping from which its keys start.
   public var flagSections: [Located<FlagSection>] = []
   /// The directory of the patches that kubeadm applies to the static pods. haplan does not read them.
@@ -150,8 +154,10 @@ public struct StatedFacts: Sendable {
   public var uncheckedTemplates: [UncheckedTemplate] = []
   /// The groups of the cluster's inventory that may be the control plane of another cluster.
   public var uncheckedGroups: [UncheckedGroup] = []
-  /// The groups that have some of the control-plane nodes and further hosts, and so may be the real control plane.
-  public var overlappingGroups: [UncheckedGroup] = []
+  /// The groups and files that could be the control plane instead, with another number of nodes.
+  public var rivals: [Rival] = []
+  /// The files that a scan skipped, although they could change the verdict. Only clusters set this.
+  public var skippedFiles: [SkippedFile] = []
   /// The kubeadm template of an Ansible repository in which nothing sets `controlPlaneEndpoint`.
   public var kubeadmTemplateWithoutEndpoint: Span?
   /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.

@@ -9,11 +9,15 @@ public final class Backend: Sendable {
   public let isInferred: Bool
   /// Whether the nodes are known by other host names, so that this one works only if it is a DNS alias.
   public let isStrayName: Bool
+  /// Whether the host is the name of a known machine that runs neither an API server nor a proxy.
+  public let namesOtherMachine: Bool
 
   public init(
-    _ fact: BackendFact, apiServer: Int?, isInferred: Bool = false, isStrayName: Bool = false
+    _ fact: BackendFact, apiServer: Int?, isInferred: Bool = false, isStrayName: Bool = false,
+    namesOtherMachine: Bool = false
   ) {
     self.isStrayName = isStrayName
+    self.namesOtherMachine = namesOtherMachine
     self.fact = fact
     self.apiServer = apiServer
     self.isInferred = isInferred
@@ -24,7 +28,9 @@ public final class Backend: Sendable {
   public var isAddress: Bool { IPAddress.parse(fact.host).map { !$0.isLoopback } ?? false }
 
   /// Whether the host stands for one machine, and no API server is known to have it.
-  public var isStray: Bool { apiServer == nil && (isAddress || isStrayName) && !fact.isBootstrap }
+  public var isStray: Bool {
+    apiServer == nil && (isAddress || isStrayName || namesOtherMachine) && !fact.isBootstrap
+  }
 
   /// The address as `host:port` or `host`.
   public var text: Located<String> { fact.text }

@@ -48,7 +48,8 @@ extension Cluster {
 
     let knowsAddresses = controlPlaneNodes.allSatisfy { $0.address != nil }
     let unmatched = comparable.filter { backend in
-      backend.apiServer == nil && !backend.isStrayName && !(backend.isAddress && knowsAddresses)
+      backend.apiServer == nil && !backend.isStrayName && !backend.namesOtherMachine
+        && !(backend.isAddress && knowsAddresses)
     }
     if unmatched.isEmpty { return nil }
 

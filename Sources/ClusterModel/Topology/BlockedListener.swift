@@ -15,7 +15,8 @@ extension Cluster {
   public var unservedEndpointPort: (port: Int, served: Int)? {
     guard balancers.contains(where: { $0.directPort != nil }) else { return nil }
     let holders = balancers.filter { $0.kind != .nodeLocal }
-    let securePorts = flagSets.compactMap { $0.flag("secure-port")?.text.flatMap { Int($0) } }
+    var securePorts = flagSets.compactMap { $0.flag("secure-port")?.text.flatMap { Int($0) } }
+    if let port = stated.unnamedNodePort { securePorts.append(port.value) }
     guard let served = securePorts.first ?? holders.first?.directPort, stated.presence.query == nil,
       let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
       port != StandardPort.rke2Supervisor,

@@ -46,8 +46,16 @@ extension Cluster {
 
     // Any other address may be that of one API server, which alone needs it in its certificate.
     let isShared =
-      isEndpoint || balancers.contains { $0.vip.map { HostName.addressKey($0.value) } == host }
+      isEndpoint || isSharedName(host)
+      || balancers.contains { $0.vip.map { HostName.addressKey($0.value) } == host }
     return isShared || areAllAPIServers(among: lacking) ? lacking : []
+  }
+
+  /// Returns whether several clients verify a DNS name that is no node's, as they do with an endpoint's name.
+  private func isSharedName(_ host: String) -> Bool {
+    guard IPAddress.parse(host) == nil, stated.clients.count(where: { $0.verifiedHost == host }) > 1
+    else { return false }
+    return !HostTable(nodes.flatMap(\.hosts)).contains(host)
   }
 
   private func areAllAPIServers(among certificates: [Certificate]) -> Bool {

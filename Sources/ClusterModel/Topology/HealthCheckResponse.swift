@@ -136,7 +136,9 @@ extension Cluster {
   /// Returns whether an unmatched backend may still be an API server. A host name can resolve to
   /// any machine, and an IP address can belong to a node whose address is unknown.
   private func mayBeAPIServer(_ backend: Backend) -> Bool {
-    guard backend.apiServer == nil, !backend.fact.isBootstrap else { return false }
+    guard backend.apiServer == nil, !backend.fact.isBootstrap, !backend.namesOtherMachine else {
+      return false
+    }
     if IPAddress.parse(backend.fact.host) == nil { return backend.fact.host != "localhost" }
     return backend.isAddress
       && apiServers.contains { $0.node.map { nodes[$0].addresses.isEmpty } ?? true }
@@ -156,7 +158,7 @@ extension Cluster {
     let missing = apiServers.indices.filter { !isListed[$0] }
     if missing.isEmpty { return [] }
     let unmatched = backends.filter { $0.apiServer == nil && !$0.fact.isBootstrap }
-      .filter { !$0.isStrayName }
+      .filter { !$0.isStrayName && !$0.namesOtherMachine }
     let areAddresses = unmatched.allSatisfy { $0.isAddress || $0.fact.isBackup }
     let isCertain =
       areAddresses

@@ -220,7 +220,7 @@ public struct LoadBalancer: Sendable {
         fact.text = fact.text.map { _ in backend.fact.host }
         return Backend(
           fact, apiServer: backend.apiServer, isInferred: backend.isInferred,
-          isStrayName: backend.isStrayName)
+          isStrayName: backend.isStrayName, namesOtherMachine: backend.namesOtherMachine)
       }, list: list)
     return other
   }
@@ -235,7 +235,7 @@ public struct LoadBalancer: Sendable {
         left.map {
           Backend(
             $0.fact, apiServer: apiServers[$0.apiServer], isInferred: $0.isInferred,
-            isStrayName: $0.isStrayName)
+            isStrayName: $0.isStrayName, namesOtherMachine: $0.namesOtherMachine)
         }, list: list)
     }
     return other

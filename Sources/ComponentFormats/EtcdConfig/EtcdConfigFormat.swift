@@ -7,8 +7,11 @@ package enum EtcdConfigFormat: Format {
   package static let signature: Signature = .words(EtcdConfigKeys.identifyingKeys, areKeys: true)
 
   package static func detect(_ input: FormatInput) -> Detection {
-    let hasEtcdKeys = input.outline.contains {
-      !$0.isObject && EtcdConfigKeys.areDistinctive($0.keys)
+    // Other programs that use Raft have the same names for its timings.
+    let isExpected = input.isNamed || input.file.path.hasSubstring("etcd") || input.contains("etcd")
+    let hasEtcdKeys = input.outline.contains { document in
+      let keys = document.keys.filter { isExpected || !EtcdConfigKeys.numbers.contains($0) }
+      return !document.isObject && EtcdConfigKeys.areDistinctive(keys)
     }
     return hasEtcdKeys && !input.looksLikeScript ? .certain : .none
   }

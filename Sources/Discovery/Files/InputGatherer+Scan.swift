@@ -180,9 +180,7 @@ extension InputGatherer {
   {
     let names = entries.map(\.name).filter(["contrib", "docs", "roles"].contains).sorted()
     entries.removeAll { names.contains($0.name) }
-    list.notices.append(
-      "skipped kubespray's own \(Words.listed(names.map { $0 + "/" })) in \(directory); "
-        + "pass a path explicitly to check it")
+    list.installerSources += names.map { "\(directory)/\($0)" }
   }
 
   /// Returns whether a subdirectory is skipped without a notice.

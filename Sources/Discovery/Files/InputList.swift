@@ -121,6 +121,8 @@ package struct InputList: Sendable {
 
   /// The test data directories that contain control-plane config and were not read.
   package var testData: [String] = []
+  /// The directories with a vendored installer's own code and samples, which a scan did not read.
+  package var installerSources: [String] = []
 
   /// The notices about skipped paths and failed requests to a running cluster.
   package var notices: [String] = []

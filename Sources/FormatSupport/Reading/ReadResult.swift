@@ -36,6 +36,7 @@ package struct ReadResult: Sendable {
   package var skipCause: SkipCause?
   /// The messages for standard error about slips that limit no result.
   package var notices: [String] = []
+  package var disabledVIPs: [DisabledVIP] = []
   /// The decisions about the documents that may describe a cluster.
   package var outcomes: [DocumentOutcome] = []
   /// Whether the file is a spec or a description.
@@ -131,6 +132,7 @@ package struct ReadResult: Sendable {
     if skipCause == nil { skipCause = other.skipCause }
     notes += other.notes
     notices += other.notices
+    disabledVIPs += other.disabledVIPs
   }
 }
 

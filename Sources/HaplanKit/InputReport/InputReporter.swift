@@ -39,12 +39,13 @@ package enum InputReporter {
     let files = reading.dispositions.compactMap { id, disposition in
       used.contains(id) ? nil : reading.file(id).map { ($0.path, disposition) }
     }
-    return (files + reading.testData.map { ($0, Disposition(.ignored, .testData)) }).map {
-      var input = InputsReport.Input(path: $0, status: .skipped)
-      input.reason = $1.rule.reason
-      input.disposition = reported($1)
-      return input
-    }
+    return (files + reading.unreadDirectories.all.map { ($0.path, Disposition(.ignored, $0.rule)) })
+      .map {
+        var input = InputsReport.Input(path: $0, status: .skipped)
+        input.reason = $1.rule.reason
+        input.disposition = reported($1)
+        return input
+      }
   }
 
   private static func reported(_ disposition: Disposition) -> InputsReport.Disposition {

@@ -25,12 +25,15 @@ extension FileReading {
     }
 
     // Fall back on weaker sources only if the user has not declared which files form the clusters.
-    if uses.isEmpty {
-      readTopLevelReadme(&readings, cache: cache)
-      readPagesIfAlone(&readings, cache: cache)
-      readWantedClusterTemplates(&readings, cache: cache)
-    }
+    if uses.isEmpty { readFallbacks(&readings, cache: cache) }
     return readings
+  }
+
+  /// Takes facts from pages and templates, if the other files have none.
+  static func readFallbacks(_ readings: inout [FileReading], cache: FileCache) {
+    readTopLevelReadme(&readings, cache: cache)
+    readPagesIfAlone(&readings, cache: cache)
+    readWantedClusterTemplates(&readings, cache: cache)
   }
 
   /// Reads the files that specs list under `sources`, unless they are already inputs.

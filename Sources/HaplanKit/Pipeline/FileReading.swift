@@ -34,6 +34,8 @@ struct FileReading: Sendable {
   var skipCause: ReadResult.SkipCause?
   /// The messages for standard error about slips that limit no result.
   var notices: [String] = []
+  /// The addresses that kube-vip is told not to hold. Each is a problem only if a cluster needs it.
+  var disabledVIPs: [DisabledVIP] = []
   /// The decisions about the documents that may describe a cluster.
   var outcomes: [DocumentOutcome] = []
   /// The reason why a scanned file that configures a control plane cannot be evaluated.
@@ -140,6 +142,7 @@ struct FileReading: Sendable {
       skipCause = result.skipCause
     }
     notices = result.notices
+    disabledVIPs = result.disabledVIPs
     outcomes = result.outcomes
     isOwnFormat = result.isOwnFormat
     readWith = examined.input.readWith

@@ -1,4 +1,5 @@
 internal import ClusterAssembly
+internal import ClusterModel
 internal import FaultTolerance
 internal import Rules
 internal import Syntax
@@ -9,8 +10,14 @@ internal import SystemCalls
 enum IgnoredFindings {
   /// Returns a notice that names the ignored files with warnings or errors, or `nil` if all are clean.
   static func notice(for reading: Reading, settings: RuleSettings, jobs: Int?) -> String? {
-    // After a lossless exclusion, such as that of a symlink, the content is checked through another file.
-    let uncheckedExclusions = reading.exclusions.filter { !$0.disposition.rule.isLossless }
+    // The faults of a sample, a backup or a guide matter to no cluster, unless the user asked about that file.
+    let namedElsewhere = Set(reading.describedClusters.flatMap(\.skippedPaths))
+    let uncheckedExclusions = reading.exclusions.filter { exclusion in
+      let isNamed =
+        reading.namedFiles.contains(exclusion.file) && !exclusion.disposition.rule.isLossless
+      let mayBeDeployed = exclusion.isRealConfig && exclusion.disposition.rule != .backup
+      return (mayBeDeployed || isNamed) && !namedElsewhere.contains(exclusion.path)
+    }
     let documentsByFile = Dictionary(grouping: uncheckedExclusions.flatMap(\.documents), by: \.file)
     let documentGroups = documentsByFile.sorted { $0.key < $1.key }.map(\.value)
 
@@ -44,5 +51,15 @@ enum IgnoredFindings {
       if findings.contains(where: { $0.severity >= .warning }) { return true }
     }
     return false
+  }
+}
+
+extension Cluster {
+  /// The paths of the unused files that the cluster's summary names.
+  fileprivate var skippedPaths: [String] {
+    let rivalPaths = stated.rivals.compactMap { rival -> String? in
+      if case .file(let path, _, _) = rival.source { path } else { nil }
+    }
+    return rivalPaths + stated.skippedFiles.map(\.path)
   }
 }

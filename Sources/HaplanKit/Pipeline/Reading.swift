@@ -30,8 +30,7 @@ package struct Reading: Sendable {
   private let inputProblems: InputProblems
   /// The notices to print on standard error.
   let notices: [Notice]
-  /// The directories of test data that contain control-plane config and were not read.
-  let testData: [String]
+  let unreadDirectories: UnreadDirectories
   /// The names of the machines that each file describes.
   package let machines: [FileID: [String]]
   /// The `.haplan.yaml` that applies to each file, if any.
@@ -171,8 +170,7 @@ extension Reading {
   ) -> Reading {
     // Parse the files, and merge the facts of the relevant ones into clusters.
     let read = ReadFiles(list, options: options, texts: texts, isClosed: isClosed)
-    let selected = SelectedFiles(read, testData: list.testData)
-    let assembled = AssembledClusters(selected, options: options)
+    let (selected, assembled) = selectAndAssemble(read, options: options)
 
     // Record the outcome and the problems of each file.
     var outcomes = FileOutcomes(selected, assembled: assembled, list: list, options: options)
@@ -191,15 +189,21 @@ extension Reading {
     let located = ClusterSites.addingSites(
       to: assembled.models, outcomes: outcomes, configurations: read.configurations, list: list,
       files: selected.files, options: options)
+    let skipped = SkippedFiles(
+      outcomes, besides: located, templates: templates, list: list,
+      configurations: read.configurations, files: selected.files)
     let policy = AppliedPolicy(
-      located, files: read.cache.files, configurations: read.configurations,
+      skipped.models, files: read.cache.files, configurations: read.configurations,
       scope: PolicyScope(located, outcomes), options: options)
     let started = CheckedStartup(
       policy, webhooks: assembled.assembly.objects.unplaced, problems: problems,
       namedFiles: list.namedFiles, options: options)
 
-    var notices = read.notices + selected.notices
-    notices += outcomes.notices(of: assembled.assembly)
+    let directories = UnreadDirectories(list)
+    let clusterPaths = located.clusters.flatMap(\.files).compactMap { policy.files[$0]?.path }
+    var notices = read.notices + directories.notices(besides: clusterPaths)
+    notices += selected.notices
+    notices += outcomes.notices(of: assembled.assembly, skipped: skipped)
     notices += outcomes.notices(forListed: read.declarations)
     notices += policy.notices
     notices += outcomes.hints(besides: started.models)
@@ -210,13 +214,50 @@ extension Reading {
       sources: list.sources, describedClusters: started.models.clusters,
       incompleteClusters: started.models.incompleteClusters, silentRules: started.silentRules,
       templates: templates, outcomes: outcomes, inputProblems: problems, notices: notices,
-      testData: selected.testData, machines: assembled.assembly.machines,
+      unreadDirectories: directories, machines: assembled.assembly.machines,
       configurations: read.configurations, faults: list.faults + read.declarations.faults)
   }
 
-  /// Returns the notices. Only verbose ones name the assembly rules.
+  /// Selects and assembles the documents. Only a source that is used can displace another, so if no cluster is left,
+  /// this tries again without the files that turned out to configure something else.
+  private static func selectAndAssemble(_ read: ReadFiles, options: Options)
+    -> (SelectedFiles, AssembledClusters)
+  {
+    let selected = SelectedFiles(read)
+    let assembled = AssembledClusters(selected, options: options)
+    let unused = assembled.assembly.exclusions.filter {
+      FileOutcomes.belongsElsewhere.contains($0.disposition.rule)
+        && assembled.assembly.dispositions[$0.file] == nil
+    }
+    guard assembled.models.clusters.isEmpty, !unused.isEmpty else { return (selected, assembled) }
+
+    let reselected = SelectedFiles(read.excluding(unused))
+    let reassembled = AssembledClusters(reselected, options: options)
+    // If the repository runs etcd for another product, its guides and samples do so too.
+    let needsAPIServer = unused.contains { $0.disposition.rule == .unrelatedEtcd }
+    let hasCluster = reassembled.models.clusters.contains {
+      !needsAPIServer || !$0.controlPlaneNodes.isEmpty
+    }
+    return hasCluster ? (reselected, reassembled) : (selected, assembled)
+  }
+
+  /// Returns the notices. Verbose ones name the assembly rules and every skipped file. Otherwise, one line counts
+  /// the skipped files that no other line names.
   package func notices(isVerbose: Bool) -> [String] {
-    notices.map { $0.line(isVerbose: isVerbose) }
+    if isVerbose { return notices.map { $0.line(isVerbose: true) } }
+
+    let lines = notices.filter { !$0.isDetail }.map(\.text)
+    let directoryCount = unreadDirectories.all.count
+    let paths = Set(notices.flatMap(\.countedPaths))
+    guard !paths.isEmpty else { return lines }
+
+    let counts = [(paths.count - directoryCount, "file"), (directoryCount, "directory")]
+      .filter { count, _ in count > 0 }.map { count, noun in Words.counted(count, noun) }
+    let kinds = notices.compactMap(\.countedKind).uniqued
+    let ofKinds = kinds.isEmpty ? "" : " (\(kinds.joined(separator: ", ")))"
+    return lines + [
+      "skipped \(Words.listed(counts))\(ofKinds); -v lists \(paths.count == 1 ? "it" : "them")"
+    ]
   }
 
   /// A line for each cluster and each skipped file, for `--verbose`.

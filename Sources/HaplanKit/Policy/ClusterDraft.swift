@@ -188,6 +188,12 @@ package struct ClusterDraft {
     } else if !cluster.isControlPlaneComplete, cluster.stated.managedProvider == nil {
       lines.append("control-planes: N  # unknown: no file gives the number of nodes")
     }
+    for rival in cluster.stated.rivals {
+      guard case .group(let name, _) = rival.source else { continue }
+      let size = Words.counted(rival.nodeCount, "node")
+      lines.append(
+        "control-plane-group: \(YAMLText.scalar(name))  # alternative: a group of \(size)")
+    }
     let summary = Assessment(cluster).summaryWithoutFix
     let settings = (summary.next + summary.furtherSteps).flatMap(\.settings).uniqued
     lines += settings.flatMap(Self.examples)
@@ -212,6 +218,8 @@ package struct ClusterDraft {
       ["\(line)  # \(isSeen ? "guess" : "unknown"): the address that clients connect to"]
     case .holder(let holder):
       ["\(line)  # guess: the control-plane nodes share the VIP in \(holder.place)"]
+    case .foundBalancers(vip: SharedEndpoint.exampleHost):
+      ["\(line)  # unknown: the VIP that the load balancers share, if they have one"]
     case .foundBalancers, .balancers(_, _, _, _, _, isSeen: true):
       ["\(line)  # guess: the load balancers that were found are all"]
     case .balancers(let kind, _, _, _, _, _):

@@ -64,6 +64,10 @@ package struct ClusterAPIObject {
     isHosted || apiVersion.hasPrefix(Self.controlPlaneGroup) && kind.hasSuffix("ControlPlane")
   }
   var isHosted: Bool { Self.hostedKinds.contains(kind) }
+  /// The reference of a ClusterClass to its control plane's template.
+  var controlPlaneTemplateReference: DataNode? {
+    spec?["controlPlane"]?["templateRef"] ?? spec?["controlPlane"]?["ref"]
+  }
   var isInfrastructure: Bool {
     apiVersion.hasPrefix(Self.infrastructureGroup) && kind.hasSuffix("Cluster")
   }

@@ -272,9 +272,16 @@ struct ClusterAPIReader {
     let plane = facts.mapping(topology["controlPlane"], "topology.controlPlane")
     let name = topology["classRef"]?["name"] ?? topology["class"]
     let namespace = topology["classRef"]?["namespace"] ?? topology["classNamespace"]
-    let template = name.flatMap {
+    let definition = name.flatMap {
       objects.object("ClusterClass", $0.text, namespace: namespace, from: cluster)
-    }.flatMap(template)
+    }
+    part.kubernetesVersion = facts.fact(
+      topology["version"], "topology.version", topic: .distributionVersion)
+    if let hosted = definition.flatMap({ hostedReader(of: $0, at: entry.key.span) }) {
+      return hosted.readHosted(into: &part)
+    }
+
+    let template = definition.flatMap(template)
     let reader = reader(of: template, entry.key.span, base: facts.nameOrDefault(cluster.node))
     let spec = template?.spec?["template"]?["spec"]
     if template != nil {
@@ -286,8 +293,6 @@ struct ClusterAPIReader {
         "ClusterClass `\(name?.text.prefix(60) ?? "")` is not in the input, so the "
           + "control plane's configuration is unknown", name?.valueSpan ?? reader.place)
     }
-    part.kubernetesVersion = facts.fact(
-      topology["version"], "topology.version", topic: .distributionVersion)
     reader.readReplicas(plane?["replicas"], into: &part)
     reader.readRollout(spec, into: &part)
     reader.readFiles(spec, into: &part)
@@ -302,10 +307,19 @@ struct ClusterAPIReader {
       listsArguments: template?.listsArguments ?? true)
   }
 
+  /// Returns a reader if a ClusterClass has a hosted control plane. The kind shows that, even without the template.
+  private func hostedReader(of definition: ClusterAPIObject, at place: Span) -> ControlPlaneReader?
+  {
+    let templateKind = definition.controlPlaneTemplateReference?["kind"]?.text
+    guard let kind = ClusterAPIObject.hostedKinds.first(where: { $0 + "Template" == templateKind })
+    else { return nil }
+    return ControlPlaneReader(
+      facts: facts, place: place, base: "", kind: kind, listsArguments: true)
+  }
+
   /// Returns the control-plane template of a ClusterClass.
   private func template(of definition: ClusterAPIObject) -> ClusterAPIObject? {
-    let plane = definition.spec?["controlPlane"]
-    let reference = plane?["templateRef"] ?? plane?["ref"]
+    let reference = definition.controlPlaneTemplateReference
     let template =
       objects.object(namedBy: reference, in: definition)
       ?? nearby.object(namedBy: reference, in: definition)
@@ -314,12 +328,16 @@ struct ClusterAPIReader {
 
   /// Returns a ClusterClass's control-plane settings, for Clusters that are defined in other files.
   private func part(ofClass definition: ClusterAPIObject) -> ClusterFragment? {
-    guard let template = template(of: definition) else { return nil }
     var part = ClusterFragment(format: .clusterAPI, anchor: definition.place, isWhole: false)
     part.identities = definition.identity
-    if template.place.file != facts.file.id { part.includedFiles.append(template.place.file) }
-    reader(of: template, template.place, base: template.rawName)
-      .readSettings(template.spec?["template"]?["spec"], into: &part)
+    if let hosted = hostedReader(of: definition, at: definition.place) {
+      hosted.readHosted(into: &part)
+    } else {
+      guard let template = template(of: definition) else { return nil }
+      if template.place.file != facts.file.id { part.includedFiles.append(template.place.file) }
+      reader(of: template, template.place, base: template.rawName)
+        .readSettings(template.spec?["template"]?["spec"], into: &part)
+    }
     facts.moveMarksAndMissingFacts(to: &part)
     return part
   }

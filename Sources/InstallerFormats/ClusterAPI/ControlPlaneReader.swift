@@ -22,13 +22,9 @@ struct ControlPlaneReader {
       facts: facts, place: object.place, base: facts.nameOrDefault(object.node), kind: object.kind,
       listsArguments: object.listsArguments)
     guard !object.isHosted else {
-      part.stated.managedProvider = Located(object.kind, object.place)
       part.kubernetesVersion = facts.fact(
         object.spec?["version"], "version", topic: .distributionVersion)
-      facts.addMissingFact(
-        .machines,
-        "\(object.kind) is a hosted control plane, and the machines that run it are not "
-          + "in the input", object.place)
+      reader.readHosted(into: &part)
       return
     }
     let spec = facts.mapping(object.node["spec"], "spec")
@@ -41,6 +37,14 @@ struct ControlPlaneReader {
     reader.readReplicas(spec?["replicas"], into: &part)
     reader.readRollout(spec, into: &part)
     reader.readFiles(spec, into: &part)
+  }
+
+  /// Records that the components run in another cluster or as a managed service.
+  func readHosted(into part: inout ClusterFragment) {
+    part.stated.managedProvider = Located(kind, place)
+    facts.addMissingFact(
+      .machines,
+      "\(kind) is a hosted control plane, and the machines that run it are not in the input", place)
   }
 
   /// Adds one node per replica. If `replicas` is missing, adds none, because a patch may set it.
@@ -238,10 +242,12 @@ extension ControlPlaneReader {
       }
 
       let own = FactReader(facts.input, isRunnable: true)
+      var disabledVIPs: [DisabledVIP] = []
       let parts = parsed.documents.flatMap {
-        KubeVIPReader.read($0.root, own, installedAt: path) ?? []
+        KubeVIPReader.read($0.root, own, installedAt: path, disabledVIPs: &disabledVIPs) ?? []
       }
-      facts.add(own.problems)
+      // A manifest with an address that the control plane itself installs is meant for the API.
+      facts.add(own.problems + disabledVIPs.map(\.problem))
       for var found in parts {
         if !own.problems.isEmpty { found.discardKubeVIPFaults() }
         addVIP(found, to: &part)

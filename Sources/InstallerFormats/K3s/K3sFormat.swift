@@ -28,9 +28,15 @@ package enum K3sFormat: Format {
     let isNamed = PathName.base(input.file.path) == "config.yaml"
     let isServer = keys.contains { key in
       let key = isNamed ? key.replacing("_", with: "-") : key
-      return key == "server" || K3sKeys.server.contains(K3sKeys.bare(key))
+      return key == "server" ? mayJoinServer(input) : K3sKeys.server.contains(K3sKeys.bare(key))
     }
     return hasToken && isServer ? .possible : .none
+  }
+
+  /// Returns whether a file's `server` may be a k3s or RKE2 server. Many programs have a `server` and a `token`.
+  private static func mayJoinServer(_ input: FormatInput) -> Bool {
+    input.isNamed || ["k3s", "rke2"].contains(where: input.file.path.hasSubstring)
+      || input.contains(oneOf: ":6443", ":9345", "k3s", "rke2", "node-", "kubelet", "{{", "${")
   }
 
   /// Returns whether the file is at the path that the server reads.

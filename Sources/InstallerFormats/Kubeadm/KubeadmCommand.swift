@@ -77,11 +77,14 @@ package struct KubeadmCommand {
     return Int(written.value)
   }
 
-  /// The name or address that identifies the command's node.
-  private var machine: Located<String>? {
+  /// The names and addresses of the command's node.
+  private var hosts: [Located<String>] {
     [value("node-name"), value("apiserver-advertise-address"), host].compactMap(\.self)
-      .first { !Placeholder.isUnknown($0.value) && !$0.value.hasSubstring("$") }
+      .filter { !Placeholder.isUnknown($0.value) && !$0.value.hasSubstring("$") }
   }
+
+  /// The name or address that identifies the command's node.
+  private var machine: Located<String>? { hosts.first }
 
   /// Returns a fragment for each node that a script sets up. If the script only shows a generic
   /// join command, only the first node is known, and `--config` leaves that node to its config
@@ -113,6 +116,7 @@ package struct KubeadmCommand {
   private var part: ClusterFragment {
     var part = ClusterFragment(format: .commandLine, anchor: place, isWhole: false)
     part.stated.management = Management(.kubeadm, evidence: .config)
+    part.stated.kubeadmCommand = KubeadmCommandFact(isInit: isInit, hosts: hosts.map(\.value))
     part.machineHint = machine
     part.kubernetesVersion = value("kubernetes-version").flatMap {
       KubernetesVersion.parse($0.value) == nil ? nil : $0
@@ -124,6 +128,7 @@ package struct KubeadmCommand {
       part.flagSets.append(
         .derived(component, format: .kubeadm, at: place, known: [("leader-elect", "true")]))
     }
+    addBindPort(to: &part)
     if !isInit { part.stated.joined = Located(arguments.first?.value ?? "", place) }
     let allowsJoining = part.endpoint != nil || value("config") != nil
     let start: ServerStart =
@@ -140,5 +145,19 @@ package struct KubeadmCommand {
       part.etcdAnchor = place
     }
     return part
+  }
+
+  /// Records a port other than the default. It applies only to the command's own node.
+  private func addBindPort(to part: inout ClusterFragment) {
+    guard let written = value("apiserver-bind-port"), let bindPort,
+      bindPort != StandardPort.apiServer
+    else { return }
+    guard machine != nil else { return part.stated.unnamedNodePort = written.map { _ in bindPort } }
+
+    part.flagSets.append(
+      FlagSet(
+        component: .apiServer, flags: [Flag("secure-port", .text(written.value), at: written.span)],
+        style: .derived, anchor: written.span, format: .kubeadm
+      ).readOnlyCopy)
   }
 }

@@ -67,9 +67,12 @@ extension ClusterFragment {
       stated.setups[node, default: MachineSetup()].registration = Self.registration(in: document)
     }
     // `bindPort` applies only to this node.
-    guard let node, let entry = local?.entry("bindPort"), entry.value.int() != 0,
-      let port = facts.fact(entry.value, "\(name).bindPort")
-    else { return }
+    guard let entry = local?.entry("bindPort"), entry.value.int() != 0 else { return }
+    guard let node else {
+      guard let port = entry.value.int(), port != StandardPort.apiServer else { return }
+      return stated.unnamedNodePort = Located(port, entry.value.span)
+    }
+    guard let port = facts.fact(entry.value, "\(name).bindPort") else { return }
     flagSets.append(
       FlagSet(
         component: .apiServer, machines: .named(node),

@@ -11,8 +11,14 @@ package enum OpenShiftFormat: Format {
   package static let signature: Signature = .any(.key("baseDomain"), .words([group]))
 
   package static func detect(_ input: FormatInput) -> Detection {
+    // Other programs have a `baseDomain` too, so a scan needs the installer's file name or another of its keys.
+    let isExpected = input.isNamed || input.file.name.hasSubstring("install-config")
+    let installerKeys = ["metadata", "platform", "pullSecret", "compute", "networking"]
     let isOurs = input.outline.contains { document in
-      (document.apiVersion == "v1" && document.kind.isEmpty && document.has("baseDomain"))
+      let isInstallConfig =
+        document.apiVersion == "v1" && document.kind.isEmpty && document.has("baseDomain")
+        && (isExpected || installerKeys.contains(where: document.has))
+      return isInstallConfig
         || (document.kind == "HostedCluster" && document.apiVersion.hasPrefix(group))
     }
     return isOurs ? .certain : .none

@@ -10,17 +10,47 @@ package enum TalosFormat: Format {
     "HostnameConfig", .key("clusterEndpoint"), .words(TalosDocument.componentKinds))
 
   package static func detect(_ input: FormatInput) -> Detection {
-    let isOurs = input.outline.contains { document in
+    let hasOurKeys = input.outline.contains { document in
       document.apiVersion.isEmpty && document.kind.isEmpty
         && ((document.has("machine")
           && (document.has("cluster") || document.has("version") || input.contains("controlplane")))
           || (document.has("clusterName") && document.has("endpoint") && document.has("nodes"))
           || input.isNamed && document.has("cluster") && input.contains("extraArgs"))
     }
+    let isOurs = hasOurKeys && (input.isNamed || hasTalosEvidence(input))
     let isNamedPatch =
       input.isNamed && TalosDocument.componentKinds.contains { input.outline.has(kind: $0) }
     return isOurs || isNamedPatch || TopfReader.isConfig(input) || isControlPlaneTemplate(input)
       ? .certain : .none
+  }
+
+  /// Returns whether a scanned file has more of Talos than keys such as `version` and `machine`, which other
+  /// programs use too. One sign is enough, so that a typo in another does not hide the config.
+  private static func hasTalosEvidence(_ input: FormatInput) -> Bool {
+    let path = input.file.path.inLowercase
+    if ["talos", "talconfig", "controlplane."].contains(where: path.hasSubstring) { return true }
+
+    // A template or a syntax error may keep the keys from being parsed.
+    guard input.documents.problems.isEmpty else {
+      return input.contains(
+        oneOf: "version: v1alpha1", "controlplane", "controlPlane:", "talos", "installDisk")
+    }
+    return input.documents.documents.map(\.root).contains { root in
+      let hasMachineValue =
+        root["version"]?.text == TalosDocument.version
+        || ["controlplane", "worker", "init"].contains(root["machine"]?["type"]?.text)
+      let hasSection =
+        ["certSANs", "kubelet", "install"].contains { root["machine"]?[$0] != nil }
+        || ["controlPlane", "apiServer", "controllerManager"].contains {
+          root["cluster"]?[$0] != nil
+        }
+      let isOfTalhelper =
+        root["talosVersion"] != nil || root["kubernetesVersion"] != nil
+        || (root["nodes"]?.children ?? []).contains { node in
+          ["controlPlane", "installDisk", "ipAddress"].contains { node[$0] != nil }
+        }
+      return hasMachineValue || hasSection || isOfTalhelper && root["clusterName"] != nil
+    }
   }
 
   /// Whether the file is a partial template that sets a hostname, in a control-plane directory.

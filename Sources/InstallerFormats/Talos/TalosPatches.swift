@@ -53,9 +53,11 @@ struct TalosPatches {
 
   /// The command that checks the machine configs as talhelper generates them.
   private var rendering: MissingFact.Evaluation {
-    let directory = ShellWord.quoted(PathName.directory(of: facts.file.path) ?? ".")
-    return .command(
-      "cd \(directory) && talhelper genconfig && haplan check --merge clusterconfig/*.yaml")
+    let command = "talhelper genconfig && haplan check --merge clusterconfig/*.yaml"
+    guard let directory = PathName.directory(of: facts.file.path), directory != "." else {
+      return .command(command)
+    }
+    return .command("cd \(ShellWord.quoted(directory)) && \(command)")
   }
 
   private mutating func read(

@@ -7,10 +7,12 @@ package enum AWSFormat: Format {
   package static let signature: Signature = .key("TargetHealthDescriptions", "LoadBalancers")
 
   package static func detect(_ input: FormatInput) -> Detection {
-    input.looksLikeJSON
-      && (input.outline.has(key: "TargetHealthDescriptions")
-        || input.outline.has(key: "LoadBalancers"))
-      ? .certain : .none
+    guard input.looksLikeJSON else { return .none }
+    if input.outline.has(key: "TargetHealthDescriptions") { return .certain }
+
+    // An ECS service has `LoadBalancers` too.
+    let isDescribed = input.isNamed || input.contains(oneOf: "LoadBalancerArn", "DNSName")
+    return input.outline.has(key: "LoadBalancers") && isDescribed ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -14,10 +14,11 @@ package enum KubeVIPFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    var result = ReadResult(
-      input, detect: detect(input), isRunnable: true, splitsLists: true,
-      documents: { KubeVIPReader.read($0, $1, installedAt: input.file.path) }
-    )
+    var disabledVIPs: [DisabledVIP] = []
+    var result = ReadResult(input, detect: detect(input), isRunnable: true, splitsLists: true) {
+      KubeVIPReader.read($0, $1, installedAt: input.file.path, disabledVIPs: &disabledVIPs)
+    }
+    result.disabledVIPs = disabledVIPs
     // A setting that seems to be absent may be misspelled, or in the part that was not read.
     if !result.problems.isEmpty || result.template != nil {
       for index in result.parts.indices { result.parts[index].discardKubeVIPFaults() }
@@ -59,17 +60,19 @@ package struct KubeVIPReader {
   /// The path at which the manifest is installed.
   private let path: String
 
-  /// Returns one fragment for each kube-vip container in a Pod or DaemonSet.
-  package static func read(_ object: DataNode, _ facts: FactReader, installedAt path: String)
-    -> [ClusterFragment]?
-  {
+  /// Returns one fragment for each kube-vip container in a Pod or DaemonSet. A container with an address and
+  /// `cp_enable: false` is added to `disabledVIPs` instead.
+  package static func read(
+    _ object: DataNode, _ facts: FactReader, installedAt path: String,
+    disabledVIPs: inout [DisabledVIP]
+  ) -> [ClusterFragment]? {
     let kind = object["kind"]?.text ?? "Pod"
     let template = kind == "DaemonSet" ? object["spec"]?["template"] : object
     guard ["Pod", "DaemonSet"].contains(kind), let spec = template?["spec"] else { return nil }
     let reader = KubeVIPReader(facts: facts, path: path)
     let workload = Workload(spec: spec, status: object["status"], isPod: kind == "Pod")
     let fragments = (spec["containers"]?.children ?? []).filter(isKubeVIP).compactMap {
-      reader.fragment(of: $0, in: workload)
+      reader.fragment(of: $0, in: workload, disabledVIPs: &disabledVIPs)
     }
     return fragments.isEmpty ? nil : fragments
   }
@@ -80,29 +83,26 @@ package struct KubeVIPReader {
   }
 
   /// Returns the fragment for a kube-vip container, or `nil` if it only handles Services.
-  private func fragment(of container: DataNode, in workload: Workload) -> ClusterFragment? {
+  private func fragment(
+    of container: DataNode, in workload: Workload, disabledVIPs: inout [DisabledVIP]
+  ) -> ClusterFragment? {
     let variables = environment(of: container)
     let address = variables["address"] ?? variables["vip_address"]
-    let servesVIP = Self.servesControlPlane(variables, hasAddress: address != nil)
-    let handlesOnlyServices = !servesVIP && address == nil
-    if handlesOnlyServices { return nil }
+    guard Self.servesControlPlane(variables, hasAddress: address != nil) else {
+      if let address, let setting = variables["cp_enable"] {
+        disabledVIPs.append(DisabledVIP(address: address.text, at: setting.span))
+      }
+      return nil
+    }
     guard let anchor = (container["name"] ?? container["image"])?.valueSpan else { return nil }
 
-    // An address with `cp_enable: false` is a mistake, and yields a fragment without a load balancer.
-    if !servesVIP, let address, let setting = variables["cp_enable"] {
-      facts.report(
-        "kube-vip does not serve the control-plane VIP \(address.text) because cp_enable is false",
-        setting.span)
-    }
-
-    // Read the settings even if the VIP is not served, because reading records unresolved placeholders.
     var balancer = Self.balancer(for: workload, at: anchor)
     balancer.kubeVIP = settings(of: container, in: workload, variables: variables, at: anchor)
     balancer.vip = facts.fact(address, "address")
     Self.addPorts(from: variables, to: &balancer)
 
     var fragment = ClusterFragment(format: .kubeVIP, anchor: anchor, isWhole: false)
-    fragment.balancers = servesVIP ? [balancer] : []
+    fragment.balancers = [balancer]
     if workload.isPod { fragment.machineHint = nodeNameOrAddress(of: workload) }
     facts.moveMarksAndMissingFacts(to: &fragment)
     return fragment

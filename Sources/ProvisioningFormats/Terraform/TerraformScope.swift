@@ -136,12 +136,24 @@ struct TerraformScope {
     }
   }
 
+  /// Returns the items of a list such as `["a","b"]`, or `nil` unless all of them are plain strings.
+  private static func literalStrings(in text: Substring) -> [String]? {
+    guard text.hasPrefix("["), text.hasSuffix("]") else { return nil }
+
+    let items = text.dropFirst().dropLast().split(separator: ",")
+    let strings = items.filter { $0.count > 1 && $0.hasPrefix("\"") && $0.hasSuffix("\"") }
+      .map { String($0.dropFirst().dropLast()) }.filter { !$0.contains(where: "\"\\{".contains) }
+    return strings.count == items.count ? strings : nil
+  }
+
   /// Returns the value of an expression without whitespace, or `nil` if it is not supported.
   private func expression(_ text: Substring, at span: Span, depth: Int) -> HCLValue? {
     func operand(_ text: Substring) -> HCLValue? { expression(text, at: span, depth: depth + 1) }
     guard depth < Self.maxDepth else { return nil }
     if Int(text) != nil { return .number(Located(String(text), span)) }
-    if text == "[]" { return .list([], span) }
+    if let items = Self.literalStrings(in: text) {
+      return .list(items.map { .string(Located($0, span)) }, span)
+    }
     if text == "{}" { return .object([], span) }
     if text == "true" || text == "false" { return .bool(Located(text == "true", span)) }
     let branches = text.split(omittingEmptySubsequences: false) { $0 == "?" || $0 == ":" }

@@ -100,13 +100,15 @@ package struct CheckReport {
   /// Returns each cluster's summary for a format that shows the findings with their fixes.
   func summariesBesideFindings(isWhole: Bool = false) -> [SummaryList.Entry] {
     let faulty = Set(findings.filter { $0.severity > .note }.map(\.cluster))
+    let advised = Set(findings.filter { !$0.helpSteps.isEmpty }.map(\.cluster))
     let accepted = Dictionary(grouping: suppressed, by: \.finding.cluster)
     return clusters.map { cluster in
       var summary = cluster.summary
       if faulty.contains(cluster.name) || cluster.fixedCluster != nil {
         summary.outlooks = cluster.outlooks.filter { $0.text != summary.title }
       }
-      let isExplained = faulty.contains(cluster.name) || !summary.outlooks.isEmpty
+      let isExplained =
+        faulty.contains(cluster.name) || advised.contains(cluster.name) || !summary.outlooks.isEmpty
       if !isExplained, let fix = summary.fix, accepted[cluster.name] == nil {
         summary.next.insert(.change(fix), at: 0)
       }

@@ -197,7 +197,7 @@ package enum CheckText {
     }
     if !report.suppressed.isEmpty { text += ", \(report.suppressed.count) suppressed" }
     if !report.uncheckedPaths.isEmpty {
-      text += ", \(Visible.text(Words.truncated(report.uncheckedPaths, after: 1))) not checked"
+      text += ", \(Words.counted(report.uncheckedPaths.count, "file")) not checked"
     }
     return text
   }

@@ -43,6 +43,10 @@ package enum NextStep: Hashable, Sendable {
   case editStarterSpec
   /// State facts in the cluster's entry in `.haplan.yaml`.
   case declare([Setting], ClusterSite.Entry)
+  /// Use another inventory group as the control plane, in the cluster's entry in `.haplan.yaml`.
+  case selectGroup(String, ClusterSite.Entry)
+  /// Use another file, by excluding the one in use in `config`.
+  case selectFile(path: String, pattern: String, config: String)
   /// State facts in the cluster's spec or description.
   case editSpec([Setting], path: String, hasHeader: Bool)
   /// State facts in a new spec, and merge it with the input.
@@ -67,6 +71,31 @@ package enum NextStep: Hashable, Sendable {
     case .declare(let settings, _), .editSpec(let settings, _, _), .mergeSpec(let settings):
       settings
     default: []
+    }
+  }
+}
+
+extension NextStep {
+  /// Creates the step that selects a rival. A group needs an entry in `.haplan.yaml`, so it may have none.
+  init?(selecting rival: Rival, entry: ClusterSite.Entry?) {
+    switch rival.source {
+    case .group(let name, _):
+      guard let entry else { return nil }
+      self = .selectGroup(name, entry)
+    case .file(let path, let pattern, let config):
+      self = .selectFile(path: path, pattern: pattern, config: config)
+    }
+  }
+}
+
+extension NextStep.Setting {
+  /// The position among the keys of a step.
+  var rank: Int {
+    switch self {
+    case .inventoryGroups: 0
+    case .nodeCount, .foundNodes, .nodeZones: 1
+    case .endpoint: 2
+    case .balancers, .foundBalancers, .roundRobin, .holder: 3
     }
   }
 }

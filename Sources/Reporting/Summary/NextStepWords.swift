@@ -69,6 +69,17 @@ extension NextStep {
       case .section: "add an entry under `clusters` in \(entry.config)\(example)"
       case .entry: "complete the entry \(entry.name) in \(entry.config)\(example)"
       }
+    case .selectGroup(let group, let entry):
+      let place =
+        entry.existing == .entry ? "the entry \(entry.name) in \(entry.config)" : entry.config
+      let key = entry.existing == .section ? " under `clusters`" : ""
+      return
+        "to check group \(Visible.text(group)) instead, add `\(yaml ?? "")` to \(place)\(key); "
+        + "otherwise, name the current group there"
+    case .selectFile(let path, _, let config):
+      return
+        "to check \(Visible.text(path)) instead, add `\(yaml ?? "")` to \(config); otherwise, exclude "
+        + "that file"
     case .editSpec(let settings, let path, let hasHeader):
       let place = path + (hasHeader ? " under `spec`" : "")
       if let yaml, asksOnlyForBalancers {
@@ -103,6 +114,10 @@ extension NextStep {
   package var yaml: String? {
     switch self {
     case .declare(let settings, let entry): return Self.yaml(declaring: settings, in: entry)
+    case .selectGroup(let group, let entry):
+      return Self.yaml(declaring: [.inventoryGroups([group])], in: entry)
+    case .selectFile(_, let pattern, _):
+      return FlowKey("exclude", FlowKey.sequence([YAMLText.scalar(pattern)])).text
     case .editSpec(let settings, _, _): return FlowKey.line(Self.specKeys(settings))
     case .mergeSpec(let settings):
       return FlowKey.mapping([
@@ -171,7 +186,8 @@ extension NextStep.Setting {
     case .inventoryGroups(let groups): return FlowKey.controlPlaneGroups(groups)
     case .endpoint: return controlPlaneKey
     case .foundBalancers(let vip):
-      return FlowKey("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
+      let value = vip == SharedEndpoint.exampleHost ? "IP" : YAMLText.scalar(vip)
+      return FlowKey("load-balancers", "{vip: \(value)}")
     case .balancers, .holder: return balancerValue.map { FlowKey("load-balancers", $0) }
     case .roundRobin: return nil
     }

@@ -46,6 +46,16 @@ struct NextSteps {
     settings.sort { $0.rank < $1.rank }
     addSettingsStep(onlyConfirmsGuess: !settings.isEmpty && settings == confirmation)
     prioritizeSteps(evaluations: evaluations)
+    prioritizeRivals()
+  }
+
+  /// Makes the choice of a source the only step to take now, because every other question depends on it.
+  private mutating func prioritizeRivals() {
+    let choices = cluster.stated.rivals.compactMap { NextStep(selecting: $0, entry: entry) }
+    if choices.isEmpty { return }
+
+    further = choices.dropFirst(Self.limit) + first + further
+    first = Array(choices.prefix(Self.limit))
   }
 
   private mutating func askMissingFacts() {
@@ -373,17 +383,5 @@ struct NextSteps {
     let isSpec = cluster.formats == [.haplan] && specPath != nil
     guard evidence.assumed.contains(.allEtcdEndpoints), !isSpec else { return }
     further.append(.addAPIServerConfig(nodes: [], config: listingConfig))
-  }
-}
-
-extension NextStep.Setting {
-  /// The position among the keys of a step.
-  fileprivate var rank: Int {
-    switch self {
-    case .inventoryGroups: 0
-    case .nodeCount, .foundNodes, .nodeZones: 1
-    case .endpoint: 2
-    case .balancers, .foundBalancers, .roundRobin, .holder: 3
-    }
   }
 }

@@ -2,13 +2,36 @@ internal import ClusterModel
 internal import Rendering
 internal import Syntax
 
-/// A step that serves several clusters, which text output prints once.
+/// A step that serves several clusters, or a template that none of them could check. Text output prints it once.
 struct SharedSteps {
+  private let label: String
   private let clusters: [String]
   private let text: String
 
-  /// Removes the steps that several clusters have in common from their summaries, and returns them.
+  /// Removes the lines that several clusters have in common from their summaries, and returns them.
   static func extract(from entries: inout [SummaryList.Entry]) -> [SharedSteps] {
+    extractTemplates(from: &entries) + extractSteps(from: &entries)
+  }
+
+  private static func extractTemplates(from entries: inout [SummaryList.Entry]) -> [SharedSteps] {
+    var all: [(name: String, template: Unchecked)] = []
+    for entry in entries {
+      for case .template(let template) in entry.summary.notChecked {
+        all.append((entry.name, .template(template)))
+      }
+    }
+    let groups = all.grouped(by: \.template).filter { $0.count > 1 }
+
+    let shared = Set(groups.map { $0[0].template })
+    for index in entries.indices {
+      entries[index].summary.notChecked.removeAll(where: shared.contains)
+    }
+    return groups.map {
+      SharedSteps(label: "Not checked", clusters: $0.map(\.name), text: $0[0].template.text)
+    }
+  }
+
+  private static func extractSteps(from entries: inout [SummaryList.Entry]) -> [SharedSteps] {
     let all = entries.flatMap { entry in entry.summary.next.map { (name: entry.name, step: $0) } }
     let groups = Dictionary(grouping: all, by: \.step.sharingKey).filter { key, steps in
       key != nil && steps.count > 1
@@ -21,12 +44,15 @@ struct SharedSteps {
 
     let keysInOrder = all.map(\.step.sharingKey).uniqued
     return keysInOrder.compactMap { groups[$0] }.map { group in
-      SharedSteps(clusters: group.map(\.name), text: NextStep.merging(group.map(\.step)).text)
+      SharedSteps(
+        label: "Next", clusters: group.map(\.name), text: NextStep.merging(group.map(\.step)).text)
     }
   }
 
   func lines(on terminal: Terminal) -> [String] {
-    terminal.fitted("for \(Words.few(clusters)), \(text)", first: "Next  ", rest: "      ")
+    terminal.fitted(
+      "for \(Words.few(clusters)), \(text)", first: "\(label)  ",
+      rest: Terminal.padded("", label.count + 2))
   }
 }
 

@@ -31,7 +31,7 @@ package struct Summary: Hashable, Sendable {
   package var assumed: [Assumption] = []
   /// The missing facts that limit the headline.
   package var unknown: [Unknown] = []
-  /// The missing facts that no input or requirement asks about. Only JSON lists them.
+  /// The missing facts that no input or requirement asks about, or that the title has. Only JSON lists them.
   package var unasked: [Unknown] = []
   /// The checks that the inputs had no evidence for.
   package var notChecked: [Unchecked] = []
@@ -45,6 +45,8 @@ package struct Summary: Hashable, Sendable {
   package var furtherSteps: [NextStep] = []
   /// The unmet requirements that the title adds to the headline.
   var demands: [Headline.Demand] = []
+  /// The groups and files that the headline does not hold for.
+  var rivals: [Rival] = []
   /// Whether the headline says only what the cluster survives.
   var isSurvival = false
   /// Whether `onceFixed` waits for the repair of a running cluster, rather than for a component to start.
@@ -64,9 +66,11 @@ package struct Summary: Hashable, Sendable {
   /// The command that applies `fixSteps`.
   var command: SuggestedCommand?
 
-  /// The headline with the unmet requirements.
+  /// The headline with the unmet requirements and the rivals.
   package var title: String {
-    Headline.title(headline, demands: demands, isSurvival: isSurvival)
+    let claim = Headline.title(headline, demands: demands, isSurvival: isSurvival)
+    if rivals.isEmpty { return claim }
+    return "\(claim), unless the control plane is \(Words.truncated(rivals.map(\.text), after: 3))"
   }
 
   /// Puts a present failure in place of the claim about the design.
@@ -92,14 +96,17 @@ package struct Summary: Hashable, Sendable {
   mutating func removeRepetition(of cluster: Cluster) {
     // A spec without a header already states the topology in haplan's own terms.
     if cluster.stated.lacksHeader, !cluster.stated.isDescription { readAs = nil }
-    assumed.removeAll { $0 == .sharedLeaseFlags }
+    assumed.removeAll { assumption in
+      if case .installedOnGroups(_, areNamed: true) = assumption { return source != nil }
+      return assumption == .sharedLeaseFlags
+    }
     // A `Next` step that asks for the load balancers already says that they were not checked.
     if next.contains(where: \.asksOnlyForBalancers) {
       unknown.removeAll { $0 == .clientAccess(balancersFound: 0) || $0 == .balancerRedundancy }
     }
   }
 
-  private var unreadLine: String? {
+  var unreadLine: String? {
     if listsEveryKey, !notRead.isEmpty { return notRead.joined(separator: ", ") }
     let relevant = notRead.filter { !incidentalKeys.contains($0) }
     return relevant.isEmpty ? nil : Words.truncated(relevant, after: 6)
@@ -188,9 +195,10 @@ extension Assessment {
     let evidence = Evidence(self)
     let steps = NextSteps(self, evidence)
     let isOutageUnproven = claim.isOutageUnproven
+    let rivals = cluster.stated.rivals
 
     return Summary(
-      standing: isOutageUnproven ? .open : grade(of: claim),
+      standing: isOutageUnproven || !rivals.isEmpty ? .open : grade(of: claim),
       headline: claim.headline,
       unmet: RequirementResult.all(of: self).filter { $0.status == .notMet }.map(\.line),
       errors: rules?.errors ?? [],
@@ -198,9 +206,10 @@ extension Assessment {
       notRead: cluster.stated.unreadKeys.map(\.name.value), found: cluster.foundOutline,
       now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
-      unknown: (isOutageUnproven ? [.outage] : []) + evidence.unknown, unasked: evidence.unasked,
+      unknown: (isOutageUnproven ? [.outage] : []) + evidence.unknown,
+      unasked: evidence.unasked + rivals.map { .rival($0) },
       notChecked: cluster.uncheckedEvidence,
-      next: steps.first, furtherSteps: steps.further, demands: claim.demands,
+      next: steps.first, furtherSteps: steps.further, demands: claim.demands, rivals: rivals,
       isSurvival: claim.isSurvival,
       incidentalKeys: Set(cluster.stated.marks.filter(\.isIncidental).map(\.text)))
   }

@@ -8,6 +8,8 @@ package enum Unknown: Hashable, Sendable {
   /// Only etcd's config was found.
   case apiServers
   case nodeCount
+  /// Whether another group or file is the control plane.
+  case rival(Rival)
   /// Whether a real cluster has the outage that the input shows.
   case outage
   /// The result of any failure besides the single points of failure in the headline.
@@ -86,4 +88,5 @@ package enum Unchecked: Hashable, Sendable {
   case hostedControlPlane(MissingFact)
   case template(UncheckedTemplate)
   case group(UncheckedGroup)
+  case file(SkippedFile)
 }

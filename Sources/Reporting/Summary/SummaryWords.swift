@@ -7,6 +7,7 @@ extension Unknown {
     switch self {
     case .apiServers: return "the API servers (only etcd's config was found)"
     case .nodeCount: return "the number of control-plane nodes"
+    case .rival(let rival): return "whether the control plane is \(rival.text)"
     case .otherFailures(let reason): return "the result of other failures, because \(reason)"
     case .outage: return "whether a cluster runs from exactly these files"
     case .input(let gap): return gap.message
@@ -32,6 +33,23 @@ extension Unknown {
         + "because \(reason)"
     case .failedRequest(let reason): return reason
     }
+  }
+}
+
+extension Rival {
+  /// The group or the file, as the user knows it.
+  var name: String {
+    switch source {
+    case .group(let name, _): "group \(Visible.text(name))"
+    case .file(let path, _, _): Visible.text(path)
+    }
+  }
+
+  /// The rival and its size, such as `group masters_ha (3 nodes)`.
+  var text: String {
+    let size = Words.counted(nodeCount, "node")
+    if case .file = source { return "the one in \(name) (\(size))" }
+    return "\(name) (\(size))"
   }
 }
 
@@ -66,6 +84,7 @@ extension Unchecked {
     case .template(let template):
       (template.isPartlyChecked ? "parts of " : "") + Visible.text(template.path)
         + " (\(template.reason))"
+    case .file(let file): "\(Visible.text(file.path)) (\(file.reason))"
     case .group(let group):
       "group \(Visible.text(group.name.value)) (if it is a control plane, declare a cluster with "
         + "`control-plane-group: \(Visible.text(group.name.value))` in .haplan.yaml)"

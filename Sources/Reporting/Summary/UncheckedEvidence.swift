@@ -7,7 +7,7 @@ extension Cluster {
   /// had covered everything.
   var uncheckedEvidence: [Unchecked] {
     stated.uncheckedTemplates.map { .template($0) } + stated.uncheckedGroups.map { .group($0) }
-      + uncheckedWhileRunning
+      + stated.skippedFiles.map { .file($0) } + uncheckedWhileRunning
   }
 
   /// Whether some input was collected from the API or from the machines of a running cluster.

@@ -173,6 +173,7 @@ import Testing
     case .editStarterSpec: return !cluster.stated.isStarter
     case .declare(let settings, _), .editSpec(let settings, _, _), .mergeSpec(let settings):
       return settings.allSatisfy { isSettled($0, from: before, to: after) }
+    case .selectGroup, .selectFile: return cluster.stated.rivals.isEmpty
     case .passNodeCount, .growSingleNode: return cluster.isControlPlaneComplete
     case .add(.nodes, _), .add(.terraform, _): return cluster.controlPlaneBasis == .stated
     case .add(let listing, _):

@@ -24,6 +24,8 @@ struct StepTaker {
         $0.replacing("name: prod", with: "name: own")
       }
     case .declare(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
+    case .selectGroup(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
+    case .selectFile(_, _, let config): edit(config) { $0 + pasted }
     case .editSpec(_, let path, hasHeader: false):
       editCluster(in: path) {
         $0.merging(YAMLTree.documents(pasted)[0], sections: ["controlPlane"])

@@ -41,18 +41,13 @@ extension RevisionDiff.Side {
 
   /// The paths of the files that haplan recognized and then set aside, apart from samples, backups and documentation.
   private var setAsidePaths: [String] {
-    func isSample(_ limit: Authority) -> Bool { limit == .sample || limit == .documentation }
-
-    let excluded = reading.exclusions.filter { exclusion in
-      exclusion.disposition.rule.setsAsideRealConfig
-        && !exclusion.documents.contains { isSample($0.part.provenance.limit) }
-    }
+    let excluded = reading.exclusions.filter(\.isRealConfig)
     let skipped = reading.inputs.filter { input in
       // A Vagrantfile may create the machines of any cluster, even if it does not mention Kubernetes.
       let mayCreateMachines = input.file.name == "Vagrantfile" && !reading.describedClusters.isEmpty
       let isSkipped =
         input.skipRule != nil || input.skipCause == .partialConfig || mayCreateMachines
-      return isSkipped && !isSample(input.limit) && input.backup == nil
+      return isSkipped && !input.limit.isIllustration && input.backup == nil
     }
 
     // Another file may have read one of these after all, as an inventory does with its templates.
@@ -100,12 +95,22 @@ extension RevisionDiff.Side {
   }
 
   fileprivate var uncheckedGroups: Set<GroupOfHosts> {
-    let groups = reading.models.flatMap { $0.stated.uncheckedGroups + $0.stated.overlappingGroups }
-    return Set(
-      groups.compactMap { group in
-        reading.file(group.name.span.file).map {
-          GroupOfHosts(path: relativePath(of: $0), name: group.name.value, hosts: Set(group.hosts))
+    var groups: Set<GroupOfHosts> = []
+    func add(_ name: String, hosts: [String], at span: Span) {
+      guard let file = reading.file(span.file) else { return }
+      groups.insert(GroupOfHosts(path: relativePath(of: file), name: name, hosts: Set(hosts)))
+    }
+
+    for cluster in reading.models {
+      for group in cluster.stated.uncheckedGroups {
+        add(group.name.value, hosts: group.hosts, at: group.name.span)
+      }
+      for rival in cluster.stated.rivals {
+        if case .group(let name, let hosts) = rival.source {
+          add(name, hosts: hosts, at: rival.span)
         }
-      })
+      }
+    }
+    return groups
   }
 }

@@ -44,7 +44,12 @@ struct AssembledClusters {
     // A model with too many machines to evaluate is reported as a problem instead.
     let allModels = assembly.clusters + assembly.incompleteClusters
     let oversized = allModels.filter(MachineLimit.isExceeded)
-    problems = assembly.problems + oversized.map { MachineLimit.problem(at: $0.anchor) }
+    let neededVIPs = readings.filter(\.isInUse).flatMap(\.disabledVIPs).filter { vip in
+      allModels.contains(where: vip.isNeeded)
+    }
+    problems =
+      assembly.problems + oversized.map { MachineLimit.problem(at: $0.anchor) }
+      + neededVIPs.map(\.problem)
 
     let clusters = assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
     let incompleteClusters = assembly.incompleteClusters.filter { !MachineLimit.isExceeded(by: $0) }

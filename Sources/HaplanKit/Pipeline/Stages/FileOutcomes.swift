@@ -113,7 +113,7 @@ struct FileOutcomes: Sendable {
   }
 
   /// The rules for files that turn out to configure something other than a control plane.
-  private static let belongsElsewhere: [AssemblyRule?] = [.unrelatedEtcd, .unrelatedVIP, .kubelet]
+  static let belongsElsewhere: [AssemblyRule?] = [.unrelatedEtcd, .unrelatedVIP, .kubelet]
 
   /// Keeps a file as an input, unless it configures something other than a control plane. Also records
   /// the role of a skipped file, and adds the file to `lintedOnly` or `unplacedClients` if it belongs there.
@@ -267,7 +267,13 @@ private struct Usage {
     } else if templates.contains(id) {
       result.status = .read
     }
-    result.problems += problemsByFile[id] ?? []
+    if let problems = problemsByFile[id] {
+      // A file that only other files show to be at fault, as a kube-vip for Services may be, is an input after all.
+      if !result.isRecognized || result.isUnsupported {
+        (result.status, result.problems) = (.read, [])
+      }
+      result.problems += problems
+    }
 
     if disposition?.rule == .script {
       // A stray script must not fail the run for the cluster next to it.

@@ -8,13 +8,13 @@ internal import Syntax
 extension FileOutcomes {
   /// Returns the notices on how the files were used: those that were left out, placed on a guess or skipped,
   /// and those with slips.
-  func notices(of assembly: Assembly) -> [Notice] {
+  func notices(of assembly: Assembly, skipped: SkippedFiles) -> [Notice] {
     var notices = assembly.objects.notices
     notices += ignoredFileNotices
-    // If assembly gave a file a role, the notice says that only part of it was ignored.
-    notices += Notices.lines(for: exclusions, isUsed: { assembly.dispositions[$0] != nil })
+    notices += Notices.lines(forCounts: exclusions.filter(\.keepsCount))
+    notices += exclusionNotices(of: assembly, skipped: skipped)
     notices += assembly.notices
-    if let notice = Notices.line(forLintedOnly: lintedOnly) { notices.append(notice) }
+    notices += lintedOnlyNotices(hasClusters: !assembly.clusters.isEmpty)
 
     if !unplacedClients.isEmpty {
       let paths = Notices.list(unplacedClients.map(\.path))
@@ -33,7 +33,7 @@ extension FileOutcomes {
           "found no cluster in \(paths), so fault tolerance was not "
             + "checked; declare the cluster under `clusters` in .haplan.yaml"))
     }
-    return notices + skippedFileNotices
+    return notices + skippedFileNotices(skipped)
   }
 
   /// The notices about the named files that were ignored: one for each that holds a known error message,
@@ -58,15 +58,42 @@ extension FileOutcomes {
     return notices
   }
 
-  /// One notice for the skipped templates and one for the encrypted files, if there are any.
-  private var skippedFileNotices: [Notice] {
-    var notices: [Notice] = []
-    for rule in [AssemblyRule.template, .encrypted] {
-      let paths = inputs.filter { $0.skipRule == rule }.map(\.file.path)
-      guard !paths.isEmpty else { continue }
-      notices.append(Notice("skipped \(Notices.list(paths)): \(rule.reason)", rules: [rule]))
+  /// Returns a notice and a detail for each rule that excluded facts, unless it has no files for them.
+  private func exclusionNotices(of assembly: Assembly, skipped: SkippedFiles) -> [Notice] {
+    let relevant = exclusions.filter {
+      !$0.documents.isEmpty && !$0.disposition.rule.isLossless && !$0.keepsCount
     }
-    return notices
+    let byRule = Dictionary(grouping: relevant, by: \.disposition.rule)
+
+    return AssemblyRule.allCases.flatMap { rule in
+      skipped.notices(for: byRule[rule] ?? [], file: { ($0.file, $0.path) }) { exclusions, list in
+        // If assembly gave a file a role, the notice says that only part of it was ignored.
+        Notices.line(
+          for: exclusions, rule: rule, isUsed: { assembly.dispositions[$0] != nil }, list: list)
+      }
+    }
+  }
+
+  /// Returns the notices for the skipped templates and the encrypted files.
+  private func skippedFileNotices(_ skipped: SkippedFiles) -> [Notice] {
+    [AssemblyRule.template, .encrypted].flatMap { rule in
+      let files = inputs.filter { $0.skipRule == rule }.map(\.file)
+      return skipped.notices(for: files, file: { ($0.id, $0.path) }) { files, list in
+        Notice("skipped \(list(files.map(\.path))): \(rule.reason)", rules: [rule])
+      }
+    }
+  }
+
+  /// Returns the notices for the files that were checked without a verdict. Beside a cluster, only a load balancer
+  /// or a script is worth one, because it may belong to that cluster or to another.
+  private func lintedOnlyNotices(hasClusters: Bool) -> [Notice] {
+    func isDetail(_ file: (path: String, rule: AssemblyRule)) -> Bool {
+      hasClusters && ![.loadBalancerOnly, .script].contains(file.rule)
+    }
+    return [
+      Notices.line(forLintedOnly: lintedOnly.filter { !isDetail($0) }),
+      Notices.line(forLintedOnly: lintedOnly.filter(isDetail))?.asDetail(),
+    ].compactMap(\.self)
   }
 
   /// Returns one notice for the files that `.haplan.yaml` lists under `clusters`, but that were not
@@ -91,7 +118,8 @@ extension FileOutcomes {
     let hasModels = !models.clusters.isEmpty || !models.incompleteClusters.isEmpty
     if hasModels {
       // A possible agent may be missing from the node count of a model.
-      if let agentHint { hints.append(agentHint) }
+      let isCountOpen = models.all.contains { $0.controlPlaneBasis != .stated }
+      if let agentHint, isCountOpen { hints.append(agentHint) }
     } else if let input = inputs.first(where: { !$0.notes.isEmpty }) {
       // A note about skipped content may explain why nothing was found.
       hints.append("\(input.file.path): \(input.notes[0])")

@@ -16,6 +16,8 @@ struct ReadFiles {
   /// The entries of `.haplan.yaml`, and the one cluster that collected hosts form.
   private(set) var declared: [DeclaredCluster]
   private(set) var notices: [Notice]
+  /// The files that are known to configure no control plane.
+  private(set) var exclusions: [Exclusion] = []
 
   /// Reads the inputs.
   ///
@@ -50,6 +52,18 @@ struct ReadFiles {
     recordContexts(from: list)
     markQueriedDocumentsAsFresh(in: list)
     joinHosts(of: list)
+  }
+
+  /// Returns the inputs without the facts of some files, so that those displace no guide, sample or template.
+  func excluding(_ unused: [Exclusion]) -> ReadFiles {
+    let files = Set(unused.map(\.file))
+    var result = self
+    result.exclusions = unused
+    for index in readings.indices where files.contains(readings[index].file.id) {
+      result.readings[index].documents = []
+    }
+    if declarations.uses.isEmpty { FileReading.readFallbacks(&result.readings, cache: cache) }
+    return result
   }
 
   /// Gives the documents of each running cluster the kubeconfig context that they were read from.

@@ -57,7 +57,8 @@ struct RemainingTemplates: Sendable {
     let context = RenderingContext(
       variableFiles: Self.variableFiles(among: scanned, inventories: inventories),
       endpoints: Set(endpoints.map { HostName.addressKey($0.value) }),
-      proxyPaths: Self.proxyPaths(of: balancers, files: files))
+      proxyPaths: Self.proxyPaths(of: balancers, files: files),
+      management: Self.sharedManagement(of: assembled.clusters))
 
     // Each template takes its variables from the nearest inventory. Sorting keeps the IDs of the
     // renderings the same in every run.
@@ -78,6 +79,12 @@ struct RemainingTemplates: Sendable {
     let endpoints: Set<String>
     /// The paths of the HAProxy and nginx configs that were read.
     let proxyPaths: [String]
+    /// The tool that manages every cluster of the scan, and so whichever one a template belongs to.
+    let management: Management?
+  }
+
+  private static func sharedManagement(of clusters: [Cluster]) -> Management? {
+    Set(clusters.map(\.managingTool)).count == 1 ? clusters[0].stated.management : nil
   }
 
   /// Renders the templates that share an inventory, and records each as a model, as unchecked, or as both.
@@ -100,7 +107,10 @@ struct RemainingTemplates: Sendable {
     for result in results where !result.parts.isEmpty {
       let file = result.template.file
       checked.insert(file.id)
-      models.append(Cluster(merging: result.parts, name: file.name) { files[$0] })
+      let model = Cluster(merging: result.parts, name: file.name) { files[$0] }
+      var stated = model.stated
+      stated.management = stated.management ?? context.management
+      models.append(model.with(stated: stated))
     }
   }
 

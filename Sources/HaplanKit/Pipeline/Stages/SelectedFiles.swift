@@ -12,20 +12,17 @@ struct SelectedFiles {
   private(set) var exclusions: [Exclusion]
   private(set) var notices: [Notice] = []
   let declared: [DeclaredCluster]
-  /// The directories of test data that contain control-plane config and were not read.
-  let testData: [String]
 
   /// Selects the documents to assemble, and reads the files that the selected specs list.
-  ///
-  /// - Parameter testData: The directories of test data that the scan skipped.
-  init(_ read: ReadFiles, testData: [String]) {
+  init(_ read: ReadFiles) {
     declared = read.declared
-    self.testData = testData.sorted(by: ByteSearch.isOrdered)
 
-    let selection = SourceSelection(Self.inputFiles(read.readings), declared: read.declared)
+    let excludedFiles = Set(read.exclusions.map(\.file))
+    let candidates = read.readings.filter { !excludedFiles.contains($0.file.id) }
+    let selection = SourceSelection(Self.inputFiles(candidates), declared: read.declared)
     // The exclusion of a file that is not control-plane config is not worth reporting.
     let recognizedFiles = Set(read.readings.filter(\.isRecognized).map(\.file.id))
-    exclusions = selection.exclusions.filter { recognizedFiles.contains($0.file) }
+    exclusions = selection.exclusions.filter { recognizedFiles.contains($0.file) } + read.exclusions
     readings = read.readings.compactMap { reading in
       // A file that is excluded as a whole has no entry.
       guard let selectedDocuments = selection.documents[reading.file.id] else { return nil }
@@ -33,7 +30,7 @@ struct SelectedFiles {
       reading.documents = selectedDocuments
       return reading
     }
-    notices = [testDataNotice, examplesNotice].compactMap(\.self)
+    notices = [examplesNotice].compactMap(\.self)
 
     // This follows the selection, so that an excluded spec adds no sources.
     FileReading.readSources(&readings, cache: read.cache)
@@ -75,12 +72,6 @@ struct SelectedFiles {
       appliedFiles.contains(reading.file.id) && reading.origin == .named
         && TemplateScan.isName(reading.file.name)
     }
-  }
-
-  private var testDataNotice: Notice? {
-    guard !testData.isEmpty else { return nil }
-    return Notice(
-      "ignored \(Notices.list(testData)): \(AssemblyRule.testData.reason)", rules: [.testData])
   }
 
   /// A notice that the results are about examples from the docs, if no other file has facts.

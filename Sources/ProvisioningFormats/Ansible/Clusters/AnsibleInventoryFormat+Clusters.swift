@@ -39,7 +39,7 @@ extension AnsibleInventoryFormat {
         part.stated.formerName = ClusterName(PathName.stem(input.file.name))
       }
       part.stated.uncheckedGroups = cluster.reader.otherControlPlaneGroups
-      part.stated.overlappingGroups = cluster.reader.overlappingControlPlaneGroups
+      part.stated.rivals = cluster.reader.rivalGroups
       result.parts.append(part)
       result.problems += cluster.reader.problems
     }

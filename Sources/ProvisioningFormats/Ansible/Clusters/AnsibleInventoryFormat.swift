@@ -216,8 +216,17 @@ package enum AnsibleInventoryFormat: Format {
       return siblingHasControlPlane ? nil : inventory
     }
 
+    func isOtherCluster(_ sibling: Inventory) -> Bool {
+      let declaredGroups = hasDeclaredControlPlane ? declared?.controlPlane ?? [] : []
+      return sibling.hasControlPlane
+        || declaredGroups.contains {
+          !sibling.hosts(of: $0).isEmpty && !inventory.hosts(of: $0).isEmpty
+        }
+    }
     var merged = inventory
-    for sibling in siblings where isOneInventory || !sibling.hasControlPlane {
+    let isConfigured =
+      isOneInventory || hasDeclaredControlPlane && InventoryDirectory.isConfigured(around: input)
+    for sibling in siblings where isConfigured || !isOtherCluster(sibling) {
       merged.merge(sibling)
     }
     return merged

@@ -98,38 +98,6 @@ struct KubesprayReader {
     return ["cluster.local", "kubernetes"].contains(name.value) ? nil : name
   }
 
-  /// The groups that are named like a control plane, and have none of this cluster's machines.
-  var otherControlPlaneGroups: [UncheckedGroup] {
-    let own = Set((controlPlane + etcd).map(\.value)).union(part.stated.workerNames)
-    let groups = inventory.groups.filter {
-      InventoryGroups.suggestsControlPlane($0.name, in: inventory)
-    }
-
-    return groups.compactMap { group in
-      let hosts = Array(known([group.name]).prefix(MachineLimit.most))
-      guard !hosts.isEmpty, !hosts.contains(where: { own.contains($0.value) }) else { return nil }
-      return UncheckedGroup(
-        name: Located(group.name, group.span), hosts: hosts.map(\.value),
-        addresses: hosts.flatMap(addresses).map(\.value))
-    }.uniqued(by: \.hosts)
-  }
-
-  /// The groups that are named like a control plane, with or without a suffix such as `_ha`, and that add hosts
-  /// to some of this cluster's control-plane nodes. A group with workers is one of all hosts.
-  var overlappingControlPlaneGroups: [UncheckedGroup] {
-    let nodes = Set(controlPlane.map(\.value))
-    let groups = inventory.groups.filter {
-      InventoryGroups.suggestsControlPlaneVariant($0.name, in: inventory)
-    }
-
-    return groups.compactMap { group in
-      let hosts = known([group.name]).prefix(MachineLimit.most).map(\.value)
-      let addsHosts = !nodes.isDisjoint(with: hosts) && !nodes.isSuperset(of: hosts)
-      guard addsHosts, part.stated.workerNames.isDisjoint(with: hosts) else { return nil }
-      return UncheckedGroup(name: Located(group.name, group.span), hosts: hosts, addresses: [])
-    }
-  }
-
   /// The tool that the group names show. kubeasz has similar names, and a group for load balancers.
   private var tool: ManagingTool? {
     switch groups.tool {

@@ -54,7 +54,9 @@ struct ConflictingFacts: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.conflicts.map { conflict in
-      if let repetition = conflict.repetition { return repeatedFlag(conflict, from: repetition) }
+      if let repetition = conflict.repetition {
+        return repeatedFlag(conflict, from: repetition, version: view.cluster.version)
+      }
 
       var violation = Violation(
         "two sources disagree, with \(conflict.second.value) here and \(conflict.first.value) in the other"
@@ -82,16 +84,20 @@ struct ConflictingFacts: Rule {
     } + moved(in: view)
   }
 
-  private func repeatedFlag(_ conflict: Conflict, from origin: Conflict.Repetition) -> Violation {
+  private func repeatedFlag(
+    _ conflict: Conflict, from origin: Conflict.Repetition, version: KubernetesVersion?
+  ) -> Violation {
     let (first, second) = (conflict.first, conflict.second)
     var violation = Violation(
       "\(conflict.fact) is set to both \(first.value) and \(second.value), and kubeadm may apply either",
       at: second.span)
     violation.subject = conflict.fact
     violation.isUnconfirmed = true
-    violation.notes = [
-      "before 1.36, some kubeadm releases sort the values as text, so \(first.value) wins"
-    ]
+    if version.map({ $0 < KubernetesVersion(major: 1, minor: 36, patch: nil) }) ?? true {
+      violation.notes = [
+        "before 1.36, some kubeadm releases sort the values as text, so \(first.value) wins"
+      ]
+    }
     if first.span != second.span { violation.related = [.init("also set here", at: first.span)] }
 
     switch origin {

@@ -71,7 +71,9 @@ struct LBBackendStale: Rule {
     let cluster = view.cluster
     let isKnown =
       cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
-      || cluster.balancers.contains { $0.listedBackends.contains(where: \.isStrayName) }
+      || cluster.balancers.flatMap(\.listedBackends).contains {
+        $0.isStrayName || $0.namesOtherMachine
+      }
     guard let place = cluster.controlPlaneStatedAt, isKnown, !cluster.apiServers.isEmpty
     else { return cluster.balancers.flatMap(duplicateBackendViolations) }
     // If the node list may be incomplete, a backend is evidence of another node, unless other load
@@ -108,7 +110,7 @@ struct LBBackendStale: Rule {
     let live = backends.filter { $0.apiServer != nil }.count
     let knowsAddresses = view.cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
     return backends.indices.filter {
-      backends[$0].isStray && (knowsAddresses || backends[$0].isStrayName)
+      backends[$0].isStray && (knowsAddresses || !backends[$0].isAddress)
     }
     .map { position in
       let backend = backends[position]

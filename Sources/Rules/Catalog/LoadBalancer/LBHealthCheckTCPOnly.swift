@@ -57,7 +57,10 @@ struct LBHealthCheckTCPOnly: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let isTold = view.cluster.invocations(of: .apiServer).contains { !$0.layers.isEmpty }
+    // The installer or the API server's flags show whether it accepts anonymous requests.
+    let isTold =
+      view.cluster.managingTool != nil
+      || view.cluster.invocations(of: .apiServer).contains { !$0.layers.isEmpty }
     let groups = view.loadBalancerChecks { item in
       let isBare = item.check.kind.value == .tcp || item.check.kind.value == .tls
       // nginx would have to terminate TLS to probe a path.

@@ -57,7 +57,7 @@ struct LBOutOfReach: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     mismatchedVIPs(view.cluster) + closed(view) + portTypos(view)
       + incompleteFrontends(view.cluster) + bypassedProxies(view.cluster)
-      + outsideHolders(view.cluster) + unservedPort(view.cluster)
+      + outsideHolders(view.cluster) + unservedPort(view.cluster) + unroutedPort(view.cluster)
       + view.cluster.balancers.compactMap { balancer in
         guard let mismatch = balancer.mismatch, mismatch.value == .listensElsewhere,
           let endpoint = view.cluster.endpoint
@@ -101,6 +101,30 @@ struct LBOutOfReach: Rule {
       "use port \(served) in the endpoint, or add the config of the proxy on port \(port)"
     violation.grade = Self.unknownHolderGrade
     return [violation]
+  }
+
+  /// Finds the load balancers that have no backend on the port of an API server whose node has no name.
+  private func unroutedPort(_ cluster: Cluster) -> [Violation] {
+    guard let port = cluster.stated.unnamedNodePort else { return [] }
+
+    return cluster.balancers.uniqued(by: \.span).compactMap { balancer in
+      let backends = balancer.listedBackends
+      let ports = backends.compactMap { HostPort.parse($0.text.value)?.port }
+      // A backend whose API server shows its own port has a finding already.
+      let isReported = backends.contains { cluster.blockedListener(of: $0) != nil }
+      guard balancer.hasAllBackends, ports.count == backends.count, !ports.contains(port.value),
+        !isReported, let first = backends.first
+      else { return nil }
+
+      var violation = Violation(
+        "\(balancer.name) routes to port \(ports[0]), but kubeadm starts an API server on port \(port.value)",
+        at: first.text.span)
+      violation.related = [.init("kube-apiserver listens here", at: port.span)]
+      violation.help =
+        "change the backend port to \(port.value) for every node that was set up with that port"
+      violation.grade = Self.closed
+      return violation
+    }
   }
 
   /// Finds the machines that stated prefixes put outside the network of their VIP.

@@ -178,21 +178,43 @@ struct EtcdInitialClusterMismatch: Rule {
       Set(entry.urls.compactMap { EndpointURL.parse($0.value)?.host }).count
     }
     let entries = configured.list.entries
-    guard let copied = entries.first(where: { hostCount(of: $0) > 1 }) else { return nil }
+    let ownEntryFirst = [configured.ownEntry].compactMap(\.self) + entries
+    guard let copied = ownEntryFirst.first(where: { hostCount(of: $0) > 1 }) else { return nil }
     let hasSingleHostEntry = entries.contains { hostCount(of: $0) == 1 }
     guard hasSingleHostEntry else { return nil }
 
-    var violation = Violation(
-      "--initial-cluster uses the name \(copied.name.value) twice, so etcd merges the two members",
-      of: configured.title, at: copied.span)
+    let fault = "--initial-cluster uses the name \(copied.name.value) twice"
+    var violation: Violation
+    if copied.name.value == configured.name.value,
+      advertisesFewerURLs(configured, than: copied, view)
+    {
+      violation = startupViolation(
+        "\(fault), but that member does not advertise both peer URLs, so it", of: configured,
+        at: copied.span, ifJoining: "cannot join")
+    } else {
+      // etcd reads a repeated name as one member with several peer URLs, so the list itself is valid.
+      violation = Violation(
+        "\(fault), so etcd merges the two members", of: configured.title, at: copied.span)
+      violation.grade = Self.joiningMemberGrade
+    }
     violation.related = copied.urls.dropFirst().map { .init("same name used here", at: $0.span) }
     violation.help = "give each member a unique name in --initial-cluster"
-    // etcd reads a repeated name as one member with several peer URLs, so the list itself is valid.
-    // The finding is therefore a warning, even for a member that bootstraps a new cluster.
-    violation.grade = Self.joiningMemberGrade
     // The merged members count as one, so this finding supersedes that of etcd-two-members.
     violation.additionalSubjects = [view.cluster.etcd.subject]
     return violation
+  }
+
+  /// Returns whether a member advertises fewer peer URLs than its entry has. etcd compares their numbers before it
+  /// resolves any host name.
+  private func advertisesFewerURLs(
+    _ configured: ConfiguredMember, than entry: InitialCluster.Entry, _ view: ClusterView
+  ) -> Bool {
+    guard let (flag, _) = configured.invocation.flag("initial-advertise-peer-urls") else {
+      return false
+    }
+    let advertised = view.items(of: flag)
+    return !advertised.isEmpty && advertised.allSatisfy { FlagKind.isEtcdURL($0.value) }
+      && advertised.count < entry.urls.count
   }
 
   /// Reports an advertised peer URL that differs from the member's entry. Only IP addresses are

@@ -1,0 +1,21 @@
+public import Syntax
+
+/// An inventory group or a file that could be the control plane instead of the one in use, and that would give it
+/// another number of nodes.
+public struct Rival: Hashable, Sendable {
+  public enum Source: Hashable, Sendable {
+    case group(String, hosts: [String])
+    /// A scan uses the file once `config` excludes `pattern`, which matches the file in use.
+    case file(path: String, pattern: String, config: String)
+  }
+
+  public let source: Source
+  public let nodeCount: Int
+  public let span: Span
+
+  public init(_ source: Source, nodeCount: Int, at span: Span) {
+    self.source = source
+    self.nodeCount = nodeCount
+    self.span = span
+  }
+}
