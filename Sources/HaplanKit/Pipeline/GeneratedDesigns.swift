@@ -26,7 +26,7 @@ package struct GeneratedDesigns {
   package var premises: [String] {
     if zones.isEmpty { return [] }
     let names = "\(Words.noun("zone", for: zones.count)) \(Words.listed(zones))"
-    return ["the control-plane nodes and the etcd members are each spread evenly over \(names)"]
+    return ["the nodes and the etcd members are spread as evenly as possible over \(names)"]
   }
 
   /// Returns the name and the YAML of the design with this topology and number of etcd members.

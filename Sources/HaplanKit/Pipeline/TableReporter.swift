@@ -30,12 +30,21 @@ package enum TableReporter {
     of reports: [(path: String, table: TableReport)], premises: [String]? = nil
   ) -> DesignComparison {
     let allDesigns = reports.flatMap(\.table.clusters)
+    let names = allDesigns.map(\.cluster.name)
 
-    // A requirement needs a result in every column, even if only one design states it.
-    func underOtherRequirements(_ design: Assessment) -> [Assessment] {
-      assessments(of: design, againstRequirementsOf: allDesigns)
+    let designs = reports.flatMap { path, table in
+      table.clusters.map { assessment in
+        // Designs with the same name go by their paths.
+        let name = assessment.cluster.name
+        let place = table.clusters.count == 1 ? path : "\(path): \(name)"
+        // A requirement needs a result in every column, even if only one design states it.
+        return ComparedDesign(
+          names.count { $0 == name } == 1 ? name : place, assessment,
+          variants: assessments(of: assessment, againstRequirementsOf: allDesigns),
+          findings: table.reviews[name]?.findings ?? [])
+      }
     }
-    return DesignComparison(reports, premises: premises, variants: underOtherRequirements)
+    return DesignComparison(designs, premises: premises)
   }
 
   /// Assesses a design once for each other design that adds a requirement, with only that design's

@@ -52,10 +52,11 @@ struct PlanDetails {
     guard isVerbose, found.count > 1 else { return [] }
 
     let designs = found.map {
-      (name: $0.kind, assessment: PlanEvaluation($0.candidate.placement, request).assessment)
+      ComparedDesign(
+        $0.kind, PlanEvaluation($0.candidate.placement, request).assessment,
+        cost: $0.candidate.cost.description)
     }
-    return DesignComparison(designs, costs: found.map(\.candidate.cost.description)).lines(
-      on: terminal)
+    return DesignComparison(designs).lines(on: terminal)
   }
 
   private var hasOwnCosts: Bool {

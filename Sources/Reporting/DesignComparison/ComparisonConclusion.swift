@@ -1,56 +1,43 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Rendering
+internal import Rules
 internal import Syntax
 
-/// States the trade-off between the designs, using only the rows of the table.
+/// Opens a comparison with the design to choose, and the differences that decide against the others.
 extension DesignComparison {
-  /// The sentences that open a comparison.
-  var conclusion: String { names.count > 2 ? shortConclusion : fullConclusion }
+  /// Numbers of failures of different types, each of which is survived on its own.
+  private typealias Failures = [(row: Row, count: Int)]
 
-  /// The designs whose tolerance for machine failures is known.
-  var knownColumns: [Int] {
-    names.indices.filter { figures("tolerance/machine")[$0]?.count != nil }
+  var conclusion: String {
+    let verdict = requirementVerdict
+    let faults = faults(afterVerdict: verdict != nil)
+    var clauses: [String?] =
+      if let verdict {
+        [verdict]
+          + (hasImpossibleRequirement
+            ? [faults ?? sharedTolerance] : [largerCompliantDesigns, faults])
+      } else if faults != nil {
+        [smallestSoundDesign, faults]
+      } else {
+        choiceAndNextStep
+      }
+    clauses += [
+      verdict == nil ? evenMemberCount : nil,
+      slowFailover(isOnlyDifference: verdict == nil && faults == nil && survivesAlike),
+      missingFacts,
+    ]
+    return clauses.compactMap { $0.map { $0 + "." } }.joined(separator: " ")
   }
 
-  /// Compares one design with the other, if that is smaller and works.
-  private var fullConclusion: String {
-    let tolerance = figures("tolerance/machine")
-    let known = knownColumns
-    var sentences = names.indices.filter { !known.contains($0) }.map { column in
-      tolerance[column]?.meaning == .down
-        ? "\(names[column]) is down with its current config; run `haplan check` for the cause."
-        : "The fault tolerance of \(names[column]) is unknown."
-    }
-    sentences += requirementVerdict.map { ["\($0)."] } ?? unmetRequirements
-
-    // If the sizes are equal, the weaker design is the base, so that the sentence describes a gain.
-    func rank(_ column: Int) -> (size: Int, tolerance: Int) {
-      (sizes[column], toleranceRows.compactMap { $0.figures[column]?.count }.reduce(0, +))
-    }
-    guard let base = known.min(by: { rank($0) < rank($1) }) else {
-      return sentences.joined(separator: " ")
-    }
-    if let larger = known.first(where: { $0 != base }) {
-      sentences += tradeOff(of: larger, against: base)
-    } else if let common = commonTolerance(of: known, in: mainRows) {
-      sentences.append("\(common).")
-    }
-    sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses
-    if !incompleteDesigns.isEmpty {
-      sentences.append(
-        "Missing facts could change the result for \(Words.listed(incompleteDesigns)); see the notes."
-      )
-    }
-    return sentences.joined(separator: " ")
-  }
-
-  func figures(_ id: String) -> [DesignFigure?] {
-    rows.first { $0.id == id }?.figures ?? names.map { _ in nil }
-  }
+  // MARK: Sizes
 
   /// The number of machines in each design. A design of unknown size counts as the largest.
-  var sizes: [Int] { figures("machines").map { $0?.count ?? .max } }
+  private var sizes: [Int] { figures("machines").map { $0?.count ?? .max } }
 
   /// Returns those of the designs that have the fewest machines.
   func smallest(of columns: [Int]) -> [Int] {
+    let sizes = sizes
     let least = columns.map { sizes[$0] }.min()
     return columns.filter { sizes[$0] == least }
   }
@@ -62,6 +49,13 @@ extension DesignComparison {
     return "smallest \(noun)\(isEachSizeKnown ? "" : " of known size")"
   }
 
+  /// Returns the names of some designs, with the verb that agrees with them.
+  func subject(_ columns: [Int], _ singular: String, _ plural: String) -> String {
+    "\(Words.few(columns.map { names[$0] })) \(columns.count == 1 ? singular : plural)"
+  }
+
+  // MARK: The choice
+
   private var toleranceRows: [Row] { rows.filter { $0.group == .tolerance } }
 
   /// The tolerances for whole machines of any kind, and for failure domains.
@@ -72,133 +66,161 @@ extension DesignComparison {
     return toleranceRows.filter { !components.contains($0.id) }
   }
 
-  /// Returns the sentences on the cost and the gains or losses of one design, and on what both survive.
-  private func tradeOff(of column: Int, against base: Int) -> [String] {
-    let extraMachines = counts(figures("machines"), of: column, and: base).map { $0 - $1 }
-    let cost = extraMachines.flatMap { $0 > 0 ? "needs \(Words.counted($0, "more machine"))" : nil }
-    let effects = effects(of: column, against: base)
+  private var survivesAlike: Bool { nextStep == nil }
+  private var allColumns: [Int] { Array(names.indices) }
 
-    // The effects have the rows that differ, so the shared tolerance is only about the others.
-    let equalRows = mainRows.filter { counts($0.figures, of: column, and: base).map(==) == true }
-    let common = commonTolerance(of: [base, column], in: equalRows)
-    if effects.isEmpty, let common {
-      let size = extraMachines == 0 ? ", with the same number of machines" : ""
-      return [common + (cost.map { ", although \(names[column]) \($0)" } ?? size) + "."]
-    }
-
-    let opening = extraMachines == 0 ? "With the same number of machines, " : ""
-    let predicates = [cost].compactMap(\.self) + effects
-    if predicates.isEmpty { return [] }
-
-    let difference = "\(opening)\(names[column]) \(predicates.joined(separator: ", and "))"
-    return [difference, common].compactMap { $0.map { $0 + "." } }
+  /// The most failures of each type that every design is known to survive.
+  private var sharedFailures: Failures {
+    mainRows.map { (row: $0, count: $0.leastCount(among: allColumns)) }.filter { $0.count > 0 }
   }
 
-  /// Returns the counts of two designs in one row, or `nil` unless both are known.
-  private func counts(_ figures: [DesignFigure?], of column: Int, and base: Int) -> (
-    own: Int, base: Int
-  )? {
-    figures[column]?.count.flatMap { own in figures[base]?.count.map { (own, $0) } }
+  private var sharedTolerance: String? {
+    if sharedFailures.isEmpty { return nil }
+    if names.count == 1 { return "\(names[0]) survives \(phrase(for: sharedFailures))" }
+    return "\(names.count == 2 ? "Both" : "All") survive \(phrase(for: sharedFailures))"
   }
 
-  /// Returns the gains and losses of one design, as predicates.
-  private func effects(of column: Int, against base: Int) -> [String] {
-    // A difference for any machine implies those for the components.
-    let differsInMachines =
-      counts(figures("tolerance/machine"), of: column, and: base).map(!=) == true
-    var survived: [String] = []
-    var gained: [String] = []
-    var lost: [String] = []
-    var spares: [String] = []
-    for row in differsInMachines ? mainRows : toleranceRows {
-      guard let (own, other) = counts(row.figures, of: column, and: base), own != other else {
-        continue
-      }
-      // The verdict has already said that only one of them survives a required failure.
-      if own + other == 1, requirementVerdict != nil, requirement(on: row) != nil,
-        !hasImpossibleRequirement
-      {
-        continue
-      }
-
-      if own == 0 {
-        lost.append("every \(row.noun) failure")
-      } else if other == 0 {
-        gained.append("any \(Words.counted(own, row.noun))")
-      } else if row.id == "tolerance/load-balancer", own < other {
-        spares.append("has \(Words.counted(own, "spare load balancer")) instead of \(other)")
-      } else {
-        survived.append("\(Words.counted(own, row.noun)) instead of \(other)")
-      }
-    }
-
-    // All survived failures share one verb.
-    if !gained.isEmpty {
-      survived.append("\(Words.listed(gained, "or")), which \(names[base]) does not")
-    }
-    var effects =
-      survived.isEmpty ? [] : ["survives the loss of \(survived.joined(separator: ", and of "))"]
-    effects += spares
-    if !lost.isEmpty {
-      effects.append("unlike \(names[base]), does not survive \(Words.listed(lost, "or"))")
-    }
-    return effects
+  /// The clause on the smallest design that survives one failure of each type, or else one machine's.
+  private var smallestSoundDesign: String? {
+    let survivableRows = mainRows.filter { row in row.figures.contains { $0?.count ?? 0 > 0 } }
+    let failures = survivableRows.map { (row: $0, count: 1) }
+    return smallestDesign(surviving: failures)
+      ?? smallestDesign(surviving: Array(failures.prefix(1)))
   }
 
-  /// Returns the clause on the failures in `rows` that all of these designs survive, or on their single
-  /// points of failure.
-  func commonTolerance(of columns: [Int], in rows: [Row]) -> String? {
-    let everyone = columns.count == 2 ? "Both" : "All"
-    let subject =
-      columns.count == names.count && columns.count > 1
-      ? everyone : Words.listed(columns.map { names[$0] })
-    if columns.allSatisfy({ figures("tolerance/machine")[$0]?.count == 0 }) {
-      return "\(subject) \(columns.count == 1 ? "has" : "have") a single point of failure"
+  /// The first failure that only some designs are known to survive, with the smallest of those.
+  private var nextStep: (failure: (row: Row, count: Int), columns: [Int])? {
+    let ofComponents = toleranceRows.filter {
+      ["tolerance/control-plane-node", "tolerance/etcd-member"].contains($0.id)
     }
-
-    let failures = rows.compactMap { row -> String? in
-      let least = row.leastCount(among: columns)
-      return least > 0 ? "any \(Words.counted(least, row.noun))" : nil
-    }
-    guard !failures.isEmpty else { return nil }
-
-    let verb = columns.count == 1 ? "survives" : "survive"
-    return "\(subject) \(verb) the loss of \(Words.listed(failures, "or"))"
-  }
-
-  /// Returns a sentence for each type of failure domain that some designs survive, and that is unknown for
-  /// others. That is not a proven advantage.
-  private func uncomparedStrengths(of columns: [Int]) -> [String] {
-    mainRows.compactMap { row in
-      let strong = columns.filter { row.figures[$0]?.count ?? 0 > 0 }.map { names[$0] }
-      let unknown = columns.filter { row.figures[$0]?.count == nil }.map { names[$0] }
-      if strong.isEmpty || unknown.isEmpty { return nil }
-
-      let verb = strong.count == 1 ? "survives" : "survive"
-      return
-        "\(Words.listed(strong)) \(verb) any 1 \(row.noun), which is unknown for \(Words.listed(unknown))."
+    return (mainRows + ofComponents).firstResult { row in
+      let failure = (row: row, count: row.leastCount(among: allColumns) + 1)
+      let survivors = survivors(of: [failure])
+      return survivors.isEmpty ? nil : (failure, smallest(of: survivors))
     }
   }
 
-  /// The fatal failure domains of a type that no other design is known to survive.
-  private var uncomparedWeaknesses: [String] {
-    mainRows.filter { $0.id != "tolerance/machine" && !isCoveredByVerdict($0) }.compactMap { row in
-      let weak = zip(names, row.figures).filter { $1?.count == 0 }.map(\.0)
-      guard !weak.isEmpty, row.figures.allSatisfy({ $0?.count ?? 0 == 0 }) else { return nil }
-      if weak.count < names.count {
-        let verb = weak.count == 1 ? "does" : "do"
-        return "\(Words.listed(weak)) \(verb) not survive a \(row.noun) outage."
-      }
-      let subject = weak.count == 2 ? "Neither" : "None"
-      return "\(subject) survives a \(row.noun) outage."
+  /// The clauses for designs without a fault: the smallest one, and the one that survives more.
+  private var choiceAndNextStep: [String?] {
+    let smallest = smallest(of: allColumns)
+    guard let (failure, columns) = nextStep else {
+      if smallest == allColumns { return [sharedTolerance] }
+      let larger = allColumns.filter { !smallest.contains($0) }
+      let isProven =
+        mainRows.allSatisfy { $0.figures.allSatisfy { $0?.count != nil } } && !sizes.contains(.max)
+      return [
+        smallestDesign(surviving: sharedFailures),
+        isProven
+          ? "\(subject(larger, "needs", "need")) more machines for the same fault tolerance"
+          : nil,
+      ]
+    }
+
+    // The smallest design is named only once, even if it also takes the next step.
+    let isNamedLater = columns.contains(where: smallest.contains)
+    let choice = isNamedLater ? sharedTolerance : smallestDesign(surviving: sharedFailures)
+    let loss = Words.counted(failure.count, failure.row.noun)
+    let unknown = allColumns.filter { failure.row.figures[$0]?.count == nil }
+    guard unknown.isEmpty else {
+      let others = Words.few(unknown.map { names[$0] })
+      return [
+        choice,
+        "\(subject(columns, "survives", "survive")) any \(loss), which is unknown for \(others)",
+      ]
+    }
+    guard mainRows.contains(where: { $0.id == failure.row.id }) else {
+      // The step holds for one kind of machine, and must not read as if it held for all.
+      let areMachinesKnown = figures("tolerance/machine").allSatisfy { $0?.count != nil }
+      let limit =
+        areMachinesKnown
+        ? ", but no design survives every loss of \(Words.counted(failure.count, "machine"))" : ""
+      return [
+        choice, "\(subject(columns, "also survives", "also survive")) the loss of \(loss)\(limit)",
+      ]
+    }
+    return [choice, "To survive \(loss), choose \(Words.listed(columns.map { names[$0] }, "or"))"]
+  }
+
+  private func survivors(of failures: Failures) -> [Int] {
+    names.indices.filter { column in
+      failures.allSatisfy { $0.row.figures[column]?.count ?? 0 >= $0.count }
     }
   }
 
-  /// A sentence for each design that is known to miss a requirement.
-  private var unmetRequirements: [String] {
-    names.indices.compactMap { column in
-      let unmet = requirementRows.filter { columns(meeting: false, $0).contains(column) }
-      return unmet.isEmpty ? nil : "\(names[column]) does not meet \(phrase(for: unmet))."
+  /// Returns the clause on the smallest designs that survive the failures; `nil` if none does.
+  private func smallestDesign(surviving failures: Failures) -> String? {
+    let survivors = survivors(of: failures)
+    guard !failures.isEmpty, !survivors.isEmpty else { return nil }
+
+    let chosen = smallest(of: survivors)
+    if chosen.count == names.count { return sharedTolerance }
+
+    // A design with an unknown figure may survive them too.
+    let isCertain = failures.flatMap(\.row.figures).allSatisfy { $0?.meaning != nil }
+    let verb =
+      isCertain ? (chosen.count == 1 ? "that survives" : "that survive") : "known to survive"
+    let designs =
+      chosen == survivors
+      ? "only \(Words.noun("design", for: chosen.count))" : noun(forSmallestOf: survivors)
+    return "\(subject(chosen, "is", "are")) the \(designs) \(verb) \(phrase(for: failures))"
+  }
+
+  /// Returns `any 1 machine or zone`, or `any 2 machines or any 1 zone`.
+  private func phrase(for failures: Failures) -> String {
+    if failures.allSatisfy({ $0.count == 1 }) {
+      return "any 1 \(Words.listed(failures.map(\.row.noun), "or"))"
     }
+    return Words.listed(failures.map { "any \(Words.counted($0.count, $0.row.noun))" }, "or")
+  }
+
+  // MARK: Other differences
+
+  /// The clause on the first even number of etcd members, if another design has one fewer.
+  private var evenMemberCount: String? {
+    let counts = designs.compactMap { EtcdFacts($0.assessment.cluster).voters }
+    guard
+      let even = counts.first(where: { $0 > 2 && $0.isMultiple(of: 2) && counts.contains($0 - 1) })
+    else {
+      return nil
+    }
+    return "etcd tolerates no more failures with \(even) members than with \(even - 1)"
+  }
+
+  /// Returns the clause on the slowest failover, if it takes half as long again as the fastest. The time after
+  /// the loss of a failure domain counts only if nothing else tells the designs apart.
+  private func slowFailover(isOnlyDifference: Bool) -> String? {
+    let failovers = designs.map { $0.isDown ? nil : $0.failover }
+    func clause(comparing seconds: (ComparedDesign.Failover) -> Double, ratio: Double) -> String? {
+      let times = failovers.map { $0.map(seconds) }
+      guard let slowest = times.compactMap(\.self).max(),
+        let fastest = times.compactMap(\.self).min(),
+        slowest > fastest, slowest >= ratio * fastest
+      else { return nil }
+
+      let slow = allColumns.filter { times[$0] == slowest }
+      let fast = allColumns.filter { times[$0] == fastest }
+      return "Controller failover takes up to \(designs[slow[0]].text(ofSeconds: slowest)) in "
+        + "\(Words.few(slow.map { names[$0] })), and \(designs[fast[0]].text(ofSeconds: fastest)) in "
+        + Words.few(fast.map { names[$0] })
+    }
+    return clause(comparing: \.seconds, ratio: 1.5)
+      ?? (isOnlyDifference ? clause(comparing: \.worstSeconds, ratio: 1) : nil)
+  }
+
+  /// The clause on the designs whose good results rest on less evidence than the others'. No fact could rescue a
+  /// design that is down or has a single point of failure.
+  private var missingFacts: String? {
+    guard premises == nil, designs.allSatisfy({ $0.cost == nil }) else { return nil }
+
+    let tolerances = figures("tolerance/machine")
+    let survivors = allColumns.filter { tolerances[$0]?.count ?? 0 > 0 }
+    let anyCoversClients = survivors.contains { designs[$0].assessment.coversClientAccess }
+    let incomplete = survivors.filter { column in
+      designs[column].described.typicalTopology != nil
+        || anyCoversClients && !designs[column].assessment.coversClientAccess
+    }
+    if incomplete.isEmpty { return nil }
+    return
+      "Missing facts could change the result for \(Words.few(incomplete.map { names[$0] })); see the notes"
   }
 }

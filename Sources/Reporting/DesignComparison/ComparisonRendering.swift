@@ -3,83 +3,79 @@ internal import Syntax
 
 /// Renders a comparison in each output format.
 extension DesignComparison {
-  /// The mark of a row that differs between the designs.
-  private static let differenceMark = "*"
-  private static let maxWrappedLines = 3
+  /// The most lines that wrapped cells may add to each row of a grid, on average, before it is hard to read.
+  private static let maxWrappedLinesPerRow = 1
+  private static let maxDesignsInTallGrid = 4
 
   /// Returns the lines for a terminal. If the designs do not fit side by side, each gets a row instead.
   package func lines(on terminal: Terminal) -> [String] {
-    let wide = gridWithColumnPerDesign(on: terminal)
-    let isLegible = wide.fits && wide.wrappedLineCount <= Self.maxWrappedLines
-    let grids = isLegible ? [wide] : groups.flatMap { gridsWithRowPerDesign(of: $0, on: terminal) }
-
-    return terminal.paragraph(conclusion, .strong) + [""] + grids.flatMap { $0.lines + [""] }
-      + notesWithLegend.flatMap { terminal.paragraph($0, first: "", rest: "  ") }
-  }
-
-  /// The notes below the table. A single design needs no legend.
-  private var notesWithLegend: [String] {
-    guard names.count > 1 else { return notes }
-
-    let shown = groups.flatMap(\.rows)
-    var legend =
-      shown.contains(where: \.isMarked)
-      ? "Figures marked \(Self.differenceMark) differ." : "No figure differs."
-    if shown.flatMap(\.cells).contains(Row.notApplicable) {
-      legend += " A dash means not applicable."
+    let notes = notes(isDetailed: isDetailed).flatMap {
+      terminal.paragraph($0, first: "", rest: "  ")
     }
-    return [legend] + notes
+    let blocks =
+      [terminal.paragraph(conclusion, .strong)] + grids(on: terminal).map(\.lines) + [notes]
+    return Array(blocks.filter { !$0.isEmpty }.joined(separator: [""]))
   }
 
-  private func gridWithColumnPerDesign(on terminal: Terminal) -> TextGrid {
-    let blanks = names.map { _ in "" }
-    var grid = TextGrid(on: terminal)
-    grid.add([""] + names, .strong)
-    for (index, group) in groups.enumerated() {
-      if index > 0 { grid.add([""] + blanks) }
-      grid.add([group.title.uppercased()] + blanks, .strong)
-      for row in group.rows {
-        let cells = ([row.label ?? ""] + row.cells).map { TextGrid.Cell($0) }
-        grid.add(cells, mark: row.isMarked ? Self.differenceMark : nil)
-      }
+  private func grids(on terminal: Terminal) -> [TextGrid] {
+    let rows = tableRows
+    let sideBySide = [true, false].lazy.map { keepsLabels in
+      var grid = TextGrid(on: terminal, indent: 0, hasLabels: keepsLabels)
+      grid.add([""] + names, .strong)
+      for row in rows { grid.add([TextGrid.Cell(row.label)] + row.cells.map(\.onTerminal)) }
+      return grid
     }
-    return grid
+    let legible = sideBySide.first {
+      $0.fits && $0.wrappedLineCount <= Self.maxWrappedLinesPerRow * rows.count
+    }
+    if let legible { return [legible] }
+
+    // A few designs are still easier to compare side by side.
+    if names.count <= Self.maxDesignsInTallGrid, let tall = sideBySide.last, tall.fits {
+      return [tall]
+    }
+    let withoutCauses = rows.map {
+      ComparisonRow($0.label, $0.cells.map { .init($0.text, $0.tone) })
+    }
+    return gridsWithRowPerDesign(withoutCauses[...], on: terminal)
   }
 
-  /// Returns the grid of one section, or several if its figures do not fit side by side either.
-  private func gridsWithRowPerDesign(of group: (title: String, rows: [Row]), on terminal: Terminal)
+  /// Returns a grid with a row for each design, or several if its figures do not fit side by side either.
+  private func gridsWithRowPerDesign(_ rows: ArraySlice<ComparisonRow>, on terminal: Terminal)
     -> [TextGrid]
   {
-    var grid = TextGrid(on: terminal, indent: 0)
-    grid.add([group.title.uppercased()] + group.rows.map(markedLabel), .strong)
+    var grid = TextGrid(on: terminal, indent: 0, hasLabels: true)
+    grid.add([""] + rows.map(\.label), .strong)
     for (column, name) in names.enumerated() {
-      grid.add([name] + group.rows.map { $0.cells[column] })
+      grid.add([TextGrid.Cell(name)] + rows.map(\.cells[column].onTerminal))
     }
-    if grid.fits || group.rows.count == 1 { return [grid] }
 
-    let middle = group.rows.count / 2
-    return [group.rows[..<middle], group.rows[middle...]].flatMap {
-      gridsWithRowPerDesign(of: (group.title, Array($0)), on: terminal)
-    }
+    // Only the headings should wrap, which takes up to two more lines.
+    if grid.fits && grid.wrappedLineCount <= 2 || rows.count == 1 { return [grid] }
+    let middle = rows.startIndex + (rows.count + 1) / 2
+    return [rows[..<middle], rows[middle...]].flatMap { gridsWithRowPerDesign($0, on: terminal) }
   }
 
-  /// Returns a row's label with its mark, which follows without a space so that it never wraps alone.
-  private func markedLabel(of row: Row) -> String {
-    (row.label ?? "") + (row.isMarked ? Self.differenceMark : "")
-  }
-
-  /// Returns the table as Markdown, in which only the headings are bold.
+  /// Returns the table as Markdown, in which only outages and unmet requirements are bold.
   package func markdown() -> [UInt8] {
-    var body: [[String]] = []
-    for group in groups {
-      body.append([Markdown.strong(group.title)] + names.map { _ in "" })
-      body += group.rows.map { ([markedLabel(of: $0)] + $0.cells).map(Markdown.escaped) }
-    }
+    let paragraphs =
+      [Markdown.prose(conclusion)] + TableMarkdown.paragraphs(of: .grid(markdownGrid))
+      + notes(isDetailed: isDetailed).map(Markdown.prose)
+    return Array((paragraphs.joined(separator: "\n\n") + "\n").utf8)
+  }
 
-    let table = Markdown.grid([""] + names.map(Markdown.escaped), body)
-    let notes = notesWithLegend.map { "- \(Markdown.prose($0))" }
-    let lines = [Markdown.prose(conclusion), ""] + table + [""] + notes
-    return Array((lines.joined(separator: "\n") + "\n").utf8)
+  private var markdownGrid: ReviewGrid {
+    let rows = tableRows
+    guard names.count > Self.maxDesignsSideBySide else {
+      return ReviewGrid(
+        kind: .failures, headings: [""] + names,
+        rows: rows.map { .init(cells: [.init($0.label)] + $0.cells) })
+    }
+    return ReviewGrid(
+      kind: .failures, headings: ["Design"] + rows.map(\.label),
+      rows: names.enumerated().map { column, name in
+        .init(cells: [.init(name)] + rows.map(\.cells[column]))
+      })
   }
 
   /// Returns the table as CSV, with the conclusion and each note in a row of its own.
@@ -87,8 +83,11 @@ extension DesignComparison {
     let body = allRows.map {
       [$0.group.rawValue, $0.title] + $0.values.map { $0 ?? "" } + ["\($0.differs)"]
     }
-    let caveats = ([conclusion] + notes).map { ["Note", $0] + names.map { _ in "" } + [""] }
-    return TableCSV.render([["group", "figure"] + names + ["differs"]] + body + caveats)
+    let caveats = ([conclusion] + notes(isDetailed: true)).map {
+      ["Note", $0] + names.map { _ in "" } + [""]
+    }
+    return TableCSV.render(
+      [["group", "figure"] + designs.map(\.name) + ["differs"]] + body + caveats)
   }
 
   /// Returns a page with only the table.
@@ -105,19 +104,13 @@ extension DesignComparison {
     var lines = ["<h1>Comparison of \(Words.counted(names.count, "control plane design"))</h1>"]
     lines.append("<p class=\"conclusion\">\(HTMLPage.prose(conclusion))</p>")
     lines.append(
-      "<table class=\"comparison\"><thead><tr><td></td>\(headings.joined())</tr></thead>")
-    for group in groups {
-      lines.append(
-        "<tbody><tr class=\"group\"><th colspan=\"\(names.count + 1)\" scope=\"rowgroup\">\(group.title)</th></tr>"
-      )
-      lines += group.rows.map { row in
-        "<tr class=\"\(row.isMarked ? "differs" : "same")\"><th scope=\"row\">\(HTMLPage.text(markedLabel(of: row)))</th>"
-          + row.cells.map { "<td>\(HTMLPage.text($0))</td>" }.joined() + "</tr>"
-      }
-      lines.append("</tbody>")
+      "<table class=\"comparison\"><thead><tr><td></td>\(headings.joined())</tr></thead><tbody>")
+    lines += tableRows.map { row in
+      let cells = row.cells.map { TableHTML.markup(of: $0, isRowHeader: false, showsSymbol: true) }
+      return "<tr><th scope=\"row\">\(HTMLPage.text(row.label))</th>\(cells.joined())</tr>"
     }
-    let notes = notesWithLegend.map { "<p>\(HTMLPage.prose($0))</p>" }
-    return (lines + ["</table><div class=\"notes\">\(notes.joined())</div>"]).joined(
+    let notes = notes(isDetailed: isDetailed).map { "<p>\(HTMLPage.prose($0))</p>" }
+    return (lines + ["</tbody></table><div class=\"notes\">\(notes.joined())</div>"]).joined(
       separator: "\n")
   }
 
@@ -125,11 +118,13 @@ extension DesignComparison {
   package static var form: JSONForm<DesignComparison> {
     .report("The output of haplan table --compare -o json.") {
       $0.key("designs", .texts, "The name of each design, or its path if names repeat.") {
-        $0.names
+        $0.designs.map(\.name)
       }
       $0.key("conclusion", .text, "The trade-off between the designs.") { $0.conclusion }
       $0.key("rows", .list(of: row), "The figures.") { $0.allRows }
-      $0.key("notes", .texts, "The assumptions and unknowns behind the figures.") { $0.notes }
+      $0.key("notes", .texts, "The assumptions and unknowns behind the figures.") {
+        $0.notes(isDetailed: true)
+      }
     }
   }
 
@@ -145,4 +140,9 @@ extension DesignComparison {
       $0.key("differs", .boolean, "Whether the designs differ in this figure.") { $0.differs }
     }
   }
+}
+
+extension ReviewGrid.Cell {
+  /// The cell in a grid of text, where an outage stands out by its color.
+  var onTerminal: TextGrid.Cell { TextGrid.Cell(plainText, tone == .alarm ? .error : nil) }
 }

@@ -4,81 +4,37 @@ internal import Rendering
 internal import Rules
 internal import Syntax
 
-/// The column of one design, from the figures of `diff` and of its own table.
+/// The figures of one design for JSON and CSV, which are those of `diff` and of its own table.
 struct DesignFigures {
-  /// The label of the last note.
-  static let notCovered = "Not covered"
-
   /// The design's rows, each with one figure.
   private(set) var rows: [DesignComparison.Row] = []
-  /// The limits of the figures, with one clause each.
-  private(set) var caveats: [LabeledLine] = []
-  /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
-  let isIncomplete: Bool
-  /// Whether the design comes from options. It then has no load balancer on purpose, so that is not
-  /// a missing fact.
-  private let isGenerated: Bool
-  /// Whether nothing is known about a load balancer. One note then stands for all that follows from it.
-  private let lacksLoadBalancer: Bool
 
-  /// `variants` are the same design under the requirements of the other designs.
-  init(_ described: Assessment, variants: [Assessment], isGenerated: Bool) {
-    let assessment = described.typicalTopology?.assessment ?? described
+  init(_ design: ComparedDesign) {
+    let assessment = design.assessment
     let table = assessment.isPartial ? nil : ComponentTable(assessment)
-    self.isGenerated = isGenerated
-    isIncomplete =
-      !isGenerated && (described.typicalTopology != nil || !assessment.coversClientAccess)
-
-    var summary = described.summaryWithoutFix
-    lacksLoadBalancer = isGenerated || summary.unknown.contains(.clientAccess(balancersFound: 0))
-    if lacksLoadBalancer { summary.unknown.removeAll(where: \.isAboutClientAccess) }
-    caveats = [LabeledLine]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
-    if lacksLoadBalancer { addCaveat(Self.notCovered, "the load balancer (LB)") }
-    if assessment.cluster.spansSites { addCaveat(Self.notCovered, "latency between sites") }
 
     addSize(assessment)
     addTolerance(assessment, components: table?.rows ?? [])
     if let table { addFailover(assessment, table: table) }
     addSmallestOutage(assessment)
-    addAvailability(described)
-    addRequirements(([described] + variants).flatMap(RequirementResult.all).uniqued(by: \.id))
+    if let (percentage, downtime) = design.described.availabilityWords {
+      add("availability", .result, "API availability", DesignFigure(percentage))
+      add("downtime", .result, "downtime", DesignFigure(downtime))
+    }
+    addRequirements(design.requirements)
 
     // An unmet requirement has its own row, whichever design states it.
-    let errors = summary.errors.count { $0 != Catalog.unmetRequirement.name }
-    if errors > 0 {
-      add("errors", .result, "config errors", DesignFigure("\(errors)"), isShown: false)
-    }
-    // In a design that is down or has a single point of failure, the opening reports the fault.
-    if errors > 0, assessment.survivesAnyMachine, assessment.status(of: .controlPlane) == .works {
-      addCaveat("Errors", "`haplan check` reports \(errors)")
-    }
-
-    for case .layer2Network(let level, _) in described.reviewAssumptions {
-      // The names would differ between the designs, and so repeat the note.
-      addCaveat(
-        "Assumed",
-        "the VIP can move between \(Words.plural(of: .domain(level))), which needs one layer 2 network or BGP"
-      )
-    }
-    if assessment.elements(of: .loadBalancer).isEmpty,
-      assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
-    {
-      addCaveat("Assumed", "the managed load balancer stays up")
-    }
+    let errors = design.summary.errors.count { $0 != Catalog.unmetRequirement.name }
+    if errors > 0 { add("errors", .result, "config errors", DesignFigure("\(errors)")) }
+    if let cost = design.cost { add("cost", .result, "cost", DesignFigure(cost)) }
   }
 
   private mutating func add(
     _ id: String, _ group: DesignComparison.Group, _ title: String, _ value: DesignFigure,
-    label: String? = nil, counting noun: String = "", isShown: Bool = true
+    counting noun: String = ""
   ) {
     rows.append(
-      DesignComparison.Row(
-        id: id, group: group, title: title, label: isShown ? label ?? title : nil, noun: noun,
-        figures: [value]))
-  }
-
-  private mutating func addCaveat(_ label: String, _ text: String) {
-    caveats.append(LabeledLine(label: label, text: text))
+      DesignComparison.Row(id: id, group: group, title: title, noun: noun, figures: [value]))
   }
 
   private mutating func addSmallestOutage(_ assessment: Assessment) {
@@ -86,36 +42,18 @@ struct DesignFigures {
     let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
       cut.first.map { Words.counted(cut.count, Words.noun(of: $0.failureClass)) }
     }
-    // It may count machines for one design and zones for another, which would mislead a reader.
     add(
       "smallestOutage", .result, "outage after losing",
-      DesignFigure(isDown ? "already down" : outage ?? "unknown"), isShown: false)
-  }
-
-  private mutating func addAvailability(_ assessment: Assessment) {
-    guard let (percentage, downtime) = assessment.availabilityWords,
-      let share = assessment.unavailability(of: .apiWrite)
-    else { return }
-
-    add("availability", .result, "API availability", DesignFigure(percentage))
-    add(
-      "downtime", .result, "downtime",
-      DesignFigure(downtime, cell: assessment.yearlyDowntime(unavailability: share)),
-      label: "downtime per year")
-    addCaveat("Failure rates", assessment.briefFailureRatePhrases.joined(separator: ", "))
-    addCaveat(Self.notCovered, "downtime from other failures, failover or maintenance")
+      DesignFigure(isDown ? "already down" : outage ?? "unknown"))
   }
 
   private mutating func addRequirements(_ results: [RequirementResult]) {
     for result in results {
       let meaning: DesignFigure.Meaning? =
         result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
-      if let scope = result.scope, !(lacksLoadBalancer && scope == .withoutClientAccess) {
-        addCaveat("Requirements", "checked \(scope.qualifier)")
-      }
       add(
         "requirement/\(result.id)", .requirements, result.text,
-        DesignFigure(result.result, cell: result.status.word, meaning: meaning))
+        DesignFigure(result.result, meaning: meaning))
     }
   }
 
@@ -127,9 +65,9 @@ struct DesignFigures {
         ? DesignFigure("\(count)", meaning: .count(count)) : DesignFigure("at least \(count)")
     }
     var machines = figure(assessment.elements(of: .machine).count)
-    if let datastore = cluster.stated.otherDatastore, !cluster.stated.usesSQLite {
+    if cluster.stated.otherDatastore != nil, !cluster.stated.usesSQLite {
       // The database's own machines are unknown, so the size cannot be ranked.
-      machines = DesignFigure(machines.text, cell: "\(machines.text) plus \(datastore.value)")
+      machines = DesignFigure(machines.text)
     }
     add("machines", .size, "machines", machines)
     add(
@@ -198,7 +136,6 @@ struct DesignFigures {
       add(
         "tolerance/\(type.name)", .tolerance,
         (type == .machine ? "any " : "") + Words.plural(of: type), value,
-        label: type == .machine ? "machines of any kind" : nil,
         counting: Words.noun(of: type))
       guard type == .machine else { continue }
       add(
@@ -213,30 +150,14 @@ struct DesignFigures {
     for row in table.rows where row.canFailOver && !row.isSecondaryEtcd {
       let isMember = row.failureClass == .etcdMember
       let time = isMember ? Self.clientErrorsAfterMemberLoss(assessment) : row.failover
-      // Apart from an election, a client waits only for the load balancer's health checks and its VIP.
-      let dependsOnBalancer =
-        isMember ? election != nil : [.apiServer, .loadBalancer].contains(row.failureClass)
-      let figure =
-        time.map { DesignFigure($0) } ?? (dependsOnBalancer ? .setByLoadBalancer : .unknown)
-      if time == nil, dependsOnBalancer, !lacksLoadBalancer {
-        addCaveat(
-          Self.notCovered, "the failover times that depend on the config of the load balancer (LB)")
-      }
-
       if isMember {
         add(
           "failover/etcd-election", .failover, "etcd election",
           election.map { DesignFigure($0) } ?? .unknown)
       }
       add(
-        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass), figure,
-        label: isMember ? "etcd member (API errors)" : nil)
-      if isMember, table.reconnection != nil, assessment.failover.memberLossMayRestartLeaders {
-        addCaveat(
-          "Risk",
-          "losing an etcd member may restart the controller manager and the scheduler, or delay their failover"
-        )
-      }
+        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
+        time.map { DesignFigure($0) } ?? .unknown)
     }
   }
 

@@ -31,6 +31,27 @@ extension DesignComparison {
       "\(subject(smallest, "is", "are")) the \(noun(forSmallestOf: others)) that \(verb) \(object)"
   }
 
+  /// The designs that miss a requirement.
+  var failingColumns: [Int] { requirementRows.flatMap { columns(meeting: false, $0) }.uniqued }
+
+  /// The clause on the designs that meet every requirement, besides the smallest ones.
+  var largerCompliantDesigns: String? {
+    let compliant = names.indices.filter { column in
+      requirementRows.allSatisfy { columns(meeting: true, $0).contains(column) }
+    }
+    let larger = compliant.filter { !smallest(of: compliant).contains($0) }
+    if larger.isEmpty { return nil }
+
+    let subject =
+      "\(Words.listed(larger.map { names[$0] })) \(larger.count == 1 ? "meets" : "meet")"
+    return "\(subject) \(requirementRows.count == 1 ? "it" : "them") too, with more machines"
+  }
+
+  /// Returns whether a design misses the requirement to survive one failure of a tolerance row's type.
+  func missesRequirement(on tolerance: Row, column: Int) -> Bool {
+    requirement(on: tolerance).map { columns(meeting: false, $0).contains(column) } ?? false
+  }
+
   /// The reason why no design can survive a required failure domain, if each has too few of them.
   private var lackOfDomains: String? {
     let row = mainRows.first { row in
@@ -49,7 +70,7 @@ extension DesignComparison {
   }
 
   /// Returns the requirement to survive one failure of a tolerance row's type, if there is one.
-  func requirement(on tolerance: Row) -> Row? {
+  private func requirement(on tolerance: Row) -> Row? {
     let id = "requirement/control-plane/\(tolerance.id.trimmingPrefix("tolerance/"))=1"
     return rows.first { $0.id == id }
   }
@@ -63,7 +84,7 @@ extension DesignComparison {
   /// "Neither design" or "No design".
   private var noDesign: String { names.count == 2 ? "Neither design" : "No design" }
 
-  func columns(meeting isMet: Bool, _ row: Row) -> [Int] {
+  private func columns(meeting isMet: Bool, _ row: Row) -> [Int] {
     names.indices.filter { row.figures[$0]?.meaning == .requirement(isMet: isMet) }
   }
 

@@ -57,7 +57,7 @@ package struct ClusterReview {
   /// Requirements have their own table, so an unmet one is listed only if it needs a change that
   /// the other findings do not.
   private var listedFindings: [Finding] {
-    let candidates = findings.filter { $0.rule != "description-key-unread" && !$0.isAboutProof }
+    let candidates = findings.filter(\.isReviewed)
       .map(\.withOneRemedy)
     let faults = candidates.filter { $0.rule != Catalog.unmetRequirement.name }
 
@@ -100,6 +100,9 @@ package struct ClusterReview {
 
 extension Finding {
   fileprivate var remedy: String? { fixes.first?.title ?? help }
+
+  /// Whether a review lists the finding. Unread keys and unproven requirements have places of their own.
+  var isReviewed: Bool { rule != "description-key-unread" && !isAboutProof }
 
   /// Whether the finding only says that the input cannot prove a requirement.
   fileprivate var isAboutProof: Bool {

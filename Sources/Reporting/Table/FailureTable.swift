@@ -84,12 +84,12 @@ extension FailureList {
 
   /// Returns the result of a failure that may come from another version of the cluster. It is
   /// `removed` if this version lacks the elements that fail.
-  fileprivate func cell(for failure: ReviewedFailure) -> ReviewGrid.Cell {
+  func cell(for failure: ReviewedFailure) -> ReviewGrid.Cell {
     if isDown { return .init("down", failure == .nothing ? .alarm : .bad) }
     return rows([failure]).first.map(cell) ?? .init("removed")
   }
 
-  fileprivate func cell(for row: Row) -> ReviewGrid.Cell {
+  func cell(for row: Row) -> ReviewGrid.Cell {
     let effect = row.effect
     let tone = tone(of: row)
     if effect.result == .down || !effect.lostServices.isEmpty {

@@ -53,18 +53,20 @@ package struct RequirementResult {
 
   static func grid(of results: [RequirementResult], failures: FailureList) -> ReviewGrid {
     let rows = results.map { result in
-      let tone: ReviewGrid.Tone =
-        switch result.status {
-        case .met: .good
-        case .notMet: .alarm
-        case .notProven: .doubtful
-        }
-      return ReviewGrid.Row(cells: [
+      ReviewGrid.Row(cells: [
         .init(result.text.sentenceCased),
-        .init(result.result, detail: result.reason(in: failures), tone),
+        .init(result.result, detail: result.reason(in: failures), result.tone),
       ])
     }
     return ReviewGrid(kind: .requirements, headings: ["Requirement", "Result"], rows: rows)
+  }
+
+  var tone: ReviewGrid.Tone {
+    switch status {
+    case .met: .good
+    case .notMet: .alarm
+    case .notProven: .doubtful
+    }
   }
 
   init(_ outcome: RequirementOutcome, of assessment: Assessment) {

@@ -48,7 +48,7 @@ package enum TableText {
     for row in grid.rows {
       let cells = row.cells.map { cell in
         if row.isHeading { return TextGrid.Cell(cell.plainText, .faint) }
-        return TextGrid.Cell(cell.plainText, cell.tone == .alarm ? .error : nil)
+        return cell.onTerminal
       }
       let padding = grid.headings.dropFirst(cells.count).map { _ in TextGrid.Cell("") }
       text.add(cells + padding, mark: row.mark)

@@ -54,7 +54,8 @@ struct Report: ClusterCommand {
     }
     let comparison =
       review.compare
-      ? TableReporter.comparison(of: designs.map { (path: $0.path, table: $0.table) }) : nil
+      ? TableReporter.comparison(of: zip(designs, inputs).map { (path: $0.path, table: $1.table) })
+      : nil
     try Output.deliver(ReportHTML.render(inputs, comparison: comparison), to: request.outputFile)
     for (design, input) in zip(designs, inputs) {
       for step in input.table.nextSteps { Output.notice(step) }

@@ -24,7 +24,7 @@ struct Table: ClusterCommand {
         haplan table --topology stacked,external --members 3,5    compare designs
         haplan table --members 3,4,5 --zones a,b,c --survive '1 zone'
         haplan table --compare stacked.yaml external.yaml
-        haplan table --members 3,5 --assume machine=0.004   add the availability
+        haplan table cluster.yaml --assume machine=0.004   add the availability
         haplan table --topology external --control-planes 2 --zones 3   etcd hosts
         haplan table --members 3,5 --survive 2    a failure during a node upgrade
         haplan table -v cluster.yaml                    add the details by service
@@ -207,8 +207,14 @@ struct Table: ClusterCommand {
   private func printComparison(
     of designs: [ReviewOptions.Design], premises: [String]? = nil, for request: InputRequest
   ) throws {
-    let comparison = TableReporter.comparison(
-      of: designs.map { (path: $0.path, table: $0.table) }, premises: premises)
+    // The findings of a generated design would only repeat its rows.
+    let tables = designs.map { design in
+      guard premises == nil else { return (path: design.path, table: design.table) }
+      let review = DesignReview(design.list, reading: design.reading, options: design.options)
+      return (path: design.path, table: review.added(to: design.table))
+    }
+    var comparison = TableReporter.comparison(of: tables, premises: premises)
+    comparison.isDetailed = request.isVerbose
     try Output.deliver(render(comparison, request.terminal), to: request.outputFile)
   }
 

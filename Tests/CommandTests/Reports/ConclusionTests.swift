@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A comparison opens with the trade-off, and marks only real differences.
+/// A comparison opens with the deciding difference, and has only the rows that a reader needs.
 @Suite struct ConclusionTests {
   private static let designs = [
     "stacked": "masters: 3\netcd: stacked", "four": "masters: 4\netcd: stacked",
@@ -11,6 +11,8 @@ import Testing
     "events":
       "controlPlane: {count: 3}\netcd: {topology: stacked, overrides: [{name: events, resources: [/events], topology: stacked}]}",
     "broken": "masters: 3\netcd: stacked\nscheduler: {lease: 5s}",
+    "slow": "masters: 3\netcd: stacked\nleaderElection: {lease: 137s, renew: 107s, retry: 26s}",
+    "five": "masters: 5\netcd: stacked",
   ]
 
   private func compare(_ names: [String], with words: [String]) throws -> String {
@@ -26,19 +28,21 @@ import Testing
   @Test(arguments: [
     (
       "external",
-      "external needs 3 more machines, and survives the loss of 2 control-plane nodes instead of 1. Both survive the loss of any 1 machine."
+      "stacked is the smallest design that survives any 1 machine. external also survives the loss of 2 "
+        + "control-plane nodes, but no design survives every loss of 2 machines."
     ),
     (
       "four",
-      "Both survive the loss of any 1 machine, although four needs 1 more machine."
+      "stacked is the smallest design that survives any 1 machine. four needs more machines for the same fault "
+        + "tolerance. etcd tolerates no more failures with 4 members than with 3."
     ),
     (
       "two",
-      "stacked needs 1 more machine, and survives the loss of any 1 machine, which two does not."
+      "stacked is the only design that survives any 1 machine. two has a single point of failure."
     ),
     (
-      "broken",
-      "broken is down with its current config; run `haplan check` for the cause. stacked survives the loss of any 1 machine."
+      "slow",
+      "Both survive any 1 machine. Controller failover takes up to 252 s in slow, and 24 s in stacked."
     ),
   ])
   func `the conclusion comes first, in either order`(other: String, conclusion: String) throws {
@@ -47,42 +51,58 @@ import Testing
     }
   }
 
+  @Test func `a design that is down is named with its fault, and lacks no facts`() throws {
+    let table = try compare(["broken", "stacked"], with: ["table"])
+    #expect(table.prefix { $0 != "\n" }.contains(/broken is down \(.*lease/), "\(table)")
+    #expect(table.contains("| No failure | **down**: will not start | up |"), "\(table)")
+    #expect(table.contains("| Config findings | 1 error (leader-elect-"), "\(table)")
+    #expect(!table.contains("Missing facts"), "\(table)")
+  }
+
+  @Test func `optional rows appear only if they differ, or on request`() throws {
+    let optional = ["Lease / renew / retry", "Load balancers", "etcd election"]
+    let plain = try compare(["stacked", "external"], with: ["table"])
+    #expect(!(optional + ["findings", "availability"]).contains(where: plain.contains), "\(plain)")
+    #expect(
+      optional.allSatisfy(try compare(["stacked", "external"], with: ["table", "-v"]).contains))
+
+    let timings = try compare(["stacked", "slow"], with: ["table"])
+    #expect(
+      timings.contains("| Lease / renew / retry | 15s / 10s / 2s | 2m17s / 1m47s / 26s |"),
+      "\(timings)")
+    #expect(timings.contains("| API outage that restarts a leader | 10 s | 107 s |"), "\(timings)")
+  }
+
+  @Test func `load balancers get a row if the other rows would promise too much`() throws {
+    let row = "| Any 2 load balancers | **API unreachable** | **API unreachable** |"
+    #expect(try compare(["stacked", "five"], with: ["table"]).contains(row))
+    #expect(try !compare(["stacked", "four"], with: ["table"]).contains(row))
+  }
+
   @Test func `a separate etcd for events does not hide the main one's failover time`() throws {
-    let table = try compare(["stacked", "events"], with: ["table"])
+    let table = try compare(["stacked", "events"], with: ["table", "-v"])
     #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
     #expect(!table.contains("of the etcd members"), "\(table)")
   }
 
-  @Test func `each row compares like with like, and a note gives the risk of a dead member`() throws
+  @Test func `the other times compare like with like, and a note gives the risk of a dead member`()
+    throws
   {
-    let table = try compare(["stacked", "external"], with: ["table"])
-    #expect(table.contains("| etcd election | up to 2 s | up to 2 s |"), "\(table)")
+    let table = try compare(["stacked", "external"], with: ["table", "-v"])
+    let risk =
+      "a restart of the controller manager and the scheduler after the loss of an etcd member"
     #expect(
-      table.contains("| etcd member (API errors)\\* | depends on LB | up to 40 s |"), "\(table)")
-    #expect(!table.contains("outage after losing"))
-    #expect(table.contains("Risk (external): losing an etcd member may restart"))
-    #expect(try !compare(["stacked", "four"], with: ["table"]).contains("may restart"))
+      table.contains("| API errors after losing an etcd member | unknown | up to 40 s |"),
+      "\(table)")
+    #expect(table.contains("\(risk) (external)"), "\(table)")
+    #expect(try !compare(["stacked", "four"], with: ["table", "-v"]).contains(risk))
   }
 
-  @Test func `a row that is unknown for every design is only named in a note`() throws {
-    for format in ["text", "markdown", "html"] {
-      let table = try compare(["stacked", "external"], with: ["table", "-o", format])
-      #expect(
-        table.ranges(of: "depends on LB").count == 1 && !table.contains("unknown"), "\(table)")
-      #expect(table.contains("Not covered: the failover times that depend on the config"))
-    }
-
+  @Test func `JSON and CSV keep the figures that the table leaves out`() throws {
     let json = try compare(["stacked", "external"], with: ["table", "-o", "json"])
     #expect(json.contains("failover/api-server") && json.contains("smallestOutage"))
     let csv = try compare(["stacked", "external"], with: ["table", "-o", "csv"])
     #expect(csv.contains("Failover,\"API server\",unknown,unknown,false"), "\(csv)")
-  }
-
-  @Test func `only the group headings are bold`() throws {
-    let table = try compare(["stacked", "external"], with: ["table"])
-    #expect(table.matches(of: /\*\*(.*?)\*\*/).map(\.1) == ["Size", "Can lose", "Failover"])
-    #expect(table.contains("| machines\\* | 5 | 8 |"), "\(table)")
-    #expect(table.contains("| etcd members | 1 | 1 |"), "\(table)")
   }
 
   @Test func `of two designs of one size, the stronger is the subject`() throws {
@@ -94,8 +114,9 @@ import Testing
       let table = try directory.haplan("table --compare \(paths)").stdout
       #expect(
         table.hasPrefix(
-          "With the same number of machines, three survives the loss of any 1 zone, which two does not."
-        ), "\(table)")
+          "three is the only design that survives any 1 machine or zone. two goes down if zone a fails."
+        ),
+        "\(table)")
     }
   }
 
@@ -106,25 +127,20 @@ import Testing
         "plan --zones a,b,c --topology \(topology) --load-balancers 2 --vip 10.0.0.9 "
           + "--emit kubeadm,haproxy,keepalived --output-dir \(topology)")
     }
-    let table = try directory.haplan("table --compare stacked external").stdout
-    #expect(table.contains(/etcd member [^|]*\| up to \d+ s \| up to 40 s/), "\(table)")
-    #expect(!table.contains(/etcd member [^|]*\| up to 2 s/), "\(table)")
+    let table = try directory.haplan("table -v --compare stacked external").stdout
+    #expect(table.contains(/etcd member \| up to \d+ s \| up to 40 s/), "\(table)")
+    #expect(!table.contains("etcd member | up to 2 s"), "\(table)")
   }
 
-  @Test(arguments: [
-    (
-      ["four", "stacked", "external"],
-      "All survive the loss of any 1 machine, and stacked is the smallest."
-    ),
-    (
-      ["two", "broken", "four", "external"],
-      "four is the smallest design that survives the loss of any 1 machine. broken is down with the current config; two has a single point of failure."
-    ),
-  ])
-  func `more than two designs open with at most two sentences`(names: [String], conclusion: String)
-    throws
-  {
-    #expect(try compare(names, with: ["table"]).prefix { $0 != "\n" } == conclusion)
+  @Test func `each faulty design is named once, for its worst fault`() throws {
+    let opening = try compare(["two", "broken", "four", "external"], with: ["table"]).prefix {
+      $0 != "\n"
+    }
+    #expect(
+      opening.hasPrefix("four is the smallest design that survives any 1 machine. broken is down"),
+      "\(opening)")
+    #expect(opening.contains("; two has a single point of failure."), "\(opening)")
+    #expect(opening.ranges(of: "broken").count == 1, "\(opening)")
   }
 
   @Test func `the conclusion leaves its assumptions to the notes`() throws {
@@ -137,8 +153,10 @@ import Testing
     let notes = try #require(report["notes"] as? [String]).joined()
 
     #expect(
-      report["conclusion"] as? String == "All survive the loss of any 1 machine or any 1 zone.")
-    #expect(notes.contains("(nlb): the managed load balancer stays up"), "\(notes)")
+      report["conclusion"] as? String
+        == "All survive any 1 machine or zone. Missing facts could change the result for bare; see the notes."
+    )
+    #expect(notes.contains("the managed load balancer stays up (nlb)"), "\(notes)")
     #expect(notes.contains("layer 2 network") && notes.contains("(bare)"), "\(notes)")
   }
 
@@ -164,18 +182,18 @@ import Testing
       .stdout
 
     #expect(table.prefix { $0 != "\n" }.ranges(of: "1 zone").count == 1, "\(table)")
-    #expect(table.contains("| etcd members per zone\\* | 2-1 | 1-1-1 |"), "\(table)")
-    #expect(table.contains("| not met | met |"), "\(table)")
-    #expect(table.contains("Not covered: the load balancer (LB)"), "\(table)")
+    #expect(table.contains("| etcd members per zone | 2-1 | 1-1-1 |"), "\(table)")
+    #expect(table.contains("| **not met**: zone a has 2 of 3 etcd members | met |"), "\(table)")
+    #expect(table.contains("Not covered: the load balancer"), "\(table)")
   }
 
-  @Test func `an unknown time that no load balancer decides is named`() throws {
+  @Test func `a failover time that the input does not give is unknown`() throws {
     let spec =
       "controlPlane: {count: 3, scheduler: {flags: {leader-elect-lease-duration: $LEASE}}}\n"
     let directory = try TemporaryDirectory(files: ["a.yaml": spec, "b.yaml": spec])
     let table = try directory.haplan("table --compare a.yaml b.yaml").stdout
     #expect(
-      table.contains("the time for scheduler failover") && !table.contains("| scheduler"),
+      table.contains("| Controller failover | unknown | unknown |"),
       "\(table)")
   }
 
@@ -188,7 +206,7 @@ import Testing
     let table = try directory.haplan("table --compare sql.yaml three.yaml one.yaml").stdout
     #expect(
       table.hasPrefix("three is the smallest design of known size")
-        && table.contains("2 plus postgres"), "\(table)")
+        && table.contains("| no etcd (postgres) |"), "\(table)")
     #expect(table.contains("one has a single point of failure (cp1)"), "\(table)")
   }
 

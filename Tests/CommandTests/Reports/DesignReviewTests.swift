@@ -16,10 +16,11 @@ import Testing
   /// The command, a text in its output, and one that must be absent.
   static let cases: [(String, String, String)] = [
     ("table --compare a.yaml b.yaml -o csv", "group,figure,a.yaml,b.yaml,differs", "Next"),
-    ("table --compare a.yaml b.yaml", "| machines\\* | 3 | 5 |", "etcd members\\*"),
+    ("table --compare a.yaml b.yaml", "| Machines | 3 | 2 + 3 etcd |", ".yaml"),
     (
-      "table --compare a.yaml b.yaml --survive '2 machines' -o text", "not met not met",
-      "No figure differs"
+      "table --compare a.yaml b.yaml --survive '2 machines' -o text",
+      "survive 2 machines not met: losing",
+      "Missing facts"
     ),
     ("report --compare a.yaml b.yaml", "<main> <h1>Comparison of 2", "<dt>Next"),
     ("table --compare a.yaml 2>&1", "needs at least two designs", "machines"),

@@ -104,13 +104,20 @@ import Testing
   @Test(
     arguments: ["3", "3,5", "1,3,5,7,9"],
     ["", "--zones a,b,c --survive '1 zone' --assume machine=0.004"])
-  func `the notes are shorter than the table`(members: String, options: String) throws {
+  func `there are at most two notes, and they are shorter than the table`(
+    members: String, options: String
+  ) throws {
     let page = try directory.haplan("table --members \(members) \(options)").stdout
-    func wordCount(inLinesStartingWith start: String) -> Int {
-      page.split(separator: "\n").filter { $0.hasPrefix(start) }.joined(separator: " ")
-        .matches(of: /\w\S*/).count
-    }
-    #expect(wordCount(inLinesStartingWith: "- ") < wordCount(inLinesStartingWith: "|"), "\(page)")
+    let paragraphs = page.components(separatedBy: "\n\n")
+    let (table, notes) = (paragraphs[1], paragraphs.dropFirst(2))
+
+    #expect(table.hasPrefix("|") && (1...2).contains(notes.count), "\(page)")
+    #expect(notes.joined().count < table.count, "\(page)")
+  }
+
+  @Test func `many designs get a row each in Markdown too`() throws {
+    let page = try directory.haplan("table --members 1,3,4,5,7").stdout
+    #expect(page.contains("\n| external-7 | 3 + 7 etcd | 4 of 7 | up |"), "\(page)")
   }
 
   @Test func `twelve designs fit 80 columns`() throws {
@@ -118,47 +125,41 @@ import Testing
     let text = try Haplan.run(words, env: ["COLUMNS": "80"], cwd: directory.url).stdout
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 }, "\(text)")
     // Each design has a row in each section, so that all twelve can be compared.
-    #expect(text.ranges(of: "\nexternal-6 ").count == 3, "\(text)")
+    #expect(text.ranges(of: "\nexternal-6 ").count == 2, "\(text)")
   }
 
   @Test(arguments: [
     (
       "--members 2,3,4,5 --topology stacked --zones 3",
-      "stacked-3 is the smallest design that survives the loss of any 1 machine or any 1 zone. "
-        + "stacked-2 has a single point of failure; stacked-4 does not survive the loss of zone a."
+      "stacked-3 is the smallest design that survives any 1 machine or zone. "
+        + "stacked-2 has a single point of failure; stacked-4 goes down if zone a fails. "
+        + "etcd tolerates no more failures with 4 members than with 3."
     ),
     (
       "--members 3,5,7 --topology stacked --survive 2",
       "stacked-5 is the smallest design that meets the requirement \"survive 2 machines\". "
-        + "All survive the loss of any 1 machine."
+        + "stacked-7 meets it too, with more machines."
     ),
     (
       "--members 3,4 --zones 2 --survive 2",
-      "No design meets the requirement \"survive 2 machines\". None survives every zone outage."
+      "No design meets the requirement \"survive 2 machines\". All go down in at least one zone outage."
     ),
     (
       "--members 3,4 --zones 2 --survive '1 zone'",
       "No design meets the requirement \"survive 1 zone\", because etcd needs members in at least 3 zones. "
-        + "All survive the loss of any 1 machine."
+        + "All survive any 1 machine."
     ),
     (
       "--members 4 --zones 3 --survive '1 zone'",
-      "Neither design meets the requirement \"survive 1 zone\". external-4 needs 3 more machines, and "
-        + "survives the loss of 2 control-plane nodes instead of 1. Both survive the loss of any 1 machine."
+      "Neither design meets the requirement \"survive 1 zone\". Both survive any 1 machine."
     ),
     (
       "--members 3,5",
-      "All survive the loss of any 1 machine, and stacked-3 is the smallest. "
-        + "stacked-5 is the smallest design that survives the loss of any 2 machines."
-    ),
-    (
-      "--members 3,5 --topology stacked",
-      "stacked-5 needs 2 more machines, and survives the loss of 2 machines instead of 1."
+      "stacked-3 is the smallest design that survives any 1 machine. To survive 2 machines, choose stacked-5."
     ),
     (
       "--members 1,3,4 --topology stacked --zones 3 --survive '1 zone'",
-      "Only stacked-3 meets the requirement \"survive 1 zone\". "
-        + "stacked-1 has a single point of failure; stacked-4 does not survive the loss of zone a."
+      "Only stacked-3 meets the requirement \"survive 1 zone\". stacked-1 and stacked-4 go down if zone a fails."
     ),
   ])
   func `the opening has the smallest designs and the faults`(options: String, opening: String)

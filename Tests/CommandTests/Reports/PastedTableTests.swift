@@ -101,7 +101,9 @@ import Testing
         + Self.managed)
     let result = try run("table --compare --assume machine=0.02 next.yaml", on: Self.racks)
     #expect(result.status == 0)
-    #expect(result.stdout.contains("| survive 1 zone\\* | met | not met |"), "\(result)")
+    #expect(
+      result.stdout.contains("| Required: survive 1 zone | met | **not met**: zone ams"),
+      "\(result)")
     #expect(result.stdout.contains("| 10 hours |"), "\(result)")
     #expect(result.stdout.matches(of: /failover or maintenance/).count == 1, "\(result)")
   }

@@ -235,8 +235,9 @@ import Testing
     let output = try Haplan.run(["table", "--compare", "vip.yaml", "nlb.yaml"], cwd: directory.url)
       .stdout
     #expect(
-      output.contains("Assumed (vip): the VIP can move between zones, which needs one layer 2"),
+      output.contains(
+        "the VIP can move between zones, which needs one layer 2 network or BGP (vip)"),
       "\(output)")
-    #expect(output.contains("Assumed (nlb): the managed load balancer stays up"), "\(output)")
+    #expect(output.contains("the managed load balancer stays up (nlb)"), "\(output)")
   }
 }

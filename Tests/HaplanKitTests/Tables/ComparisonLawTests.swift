@@ -4,6 +4,7 @@ import Foundation
 import HaplanKit
 import Rendering
 import Reporting
+import Syntax
 import TestSupport
 import Testing
 
@@ -56,6 +57,67 @@ import Testing
       }
     }
     #expect(checked > 40 || Sample.isSliced)
+  }
+
+  @Test func `each failure's cell equals the result of trying every such failure`() throws {
+    let tables = LawCorpus.unslicedRandom.map { TableReporter.report(of: $0.reading) }.filter {
+      $0.clusters.map { $0.status(of: .controlPlane) } == [.works]
+    }
+    var checked = 0
+    for start in stride(from: 0, to: tables.count - 1, by: 2).sliced {
+      let pair = [tables[start], tables[start + 1]]
+      let comparison = TableReporter.comparison(
+        of: zip(["a", "b"], pair).map { (path: $0, table: $1) })
+      let page = String(decoding: comparison.markdown(), as: UTF8.self)
+      let rows = page.split(separator: "\n").filter { $0.hasPrefix("| ") }.dropFirst().map {
+        $0.dropFirst(2).dropLast(2).components(separatedBy: " | ")
+      }
+
+      #expect(page.components(separatedBy: "\n\n").count <= 4 && !page.contains("\\*"), "\(page)")
+      for cells in rows {
+        let isFailure = cells[0].hasPrefix("Any ") || cells[0].hasSuffix(" alone")
+        for (cell, table) in zip(cells.dropFirst(), pair) {
+          let isBold = cell.hasPrefix("**")
+          #expect(
+            cell != "–" && (!isBold || isFailure || cell.hasPrefix("**not met**")),
+            "\(cell)\n\(page)")
+          guard isBold || cell.hasPrefix("up"),
+            let isFatal = Self.isFatal(cells[0], in: table.clusters[0])
+          else { continue }
+
+          #expect(isBold == isFatal, "\(cells[0]): \(cell)\n\(page)")
+          checked += 1
+        }
+      }
+    }
+    #expect(checked > 40 || Sample.isSliced)
+  }
+
+  /// Returns whether some case of a row such as `Any 2 zones` takes the control plane down.
+  private static func isFatal(_ label: String, in assessment: Assessment) -> Bool? {
+    guard let match = label.wholeMatch(of: /Any (\d+) (.*?)s?/), let count = Int(match.1) else {
+      return nil
+    }
+    let elements: [Element] =
+      switch match.2 {
+      case "machine": assessment.elements(of: .machine)
+      case "control-plane node": assessment.elements(ofKind: .controlPlaneNode)
+      case "load balancer": assessment.elements(of: .loadBalancer)
+      case "etcd host":
+        assessment.cluster.etcd.voters.map { voter in
+          voter.node.map { Element(.node, assessment.cluster.nodes[$0].name) }
+            ?? Element(.etcdMember, voter.name)
+        }.uniqued
+      default: assessment.elements(of: .domain(String(match.2)))
+      }
+    guard (1...14).contains(elements.count) else { return nil }
+
+    return (0..<1 << elements.count).contains { mask in
+      mask.nonzeroBitCount == min(count, elements.count)
+        && assessment.afterFailing(
+          elements.indices.filter { mask >> $0 & 1 == 1 }.map { elements[$0] })[.controlPlane]
+          == .down
+    }
   }
 
   /// Returns the tolerances for machines and failure domains that a table records in its facts.
