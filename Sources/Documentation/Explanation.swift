@@ -52,9 +52,40 @@ package enum Explanation {
     Reference(ClusterSchema.document, repeatsSharedMappings: true)
   }
 
+  /// The other names that users try for a page, separated by spaces.
+  private static let aliases = [
+    "timings": """
+    failover failover-time fail-over takeover lease leases lease-duration lease-timings renew-deadline \
+    retry-period leader-election leader-elect leader election election-timeout heartbeat-interval timeouts \
+    leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period
+    """,
+    "topologies":
+      "topology stacked external stacked-vs-external stacked-etcd external-etcd compare comparison",
+    "quorum":
+      "etcd-quorum majority raft members etcd-members fault-tolerance tolerance split-brain",
+    "domains": """
+    zone zones rack racks region regions site sites datacenter datacenters failure-domain failure-domains \
+    availability-zones az two-zones two-sites two-datacenters two-data-centers witness tie-breaker
+    """,
+    "survive": "requirement requirements",
+    "recovery": "recover repair restore disaster-recovery quorum-loss lost-quorum",
+    "configuration":
+      "config suppress suppression suppressions baseline baselines ignore .haplan.yaml",
+    "output": "exit-status exit-code exit-codes json",
+    "etcd-servers-incomplete": "etcd-servers etcd-endpoints",
+    "lb-single-instance": "load-balancer load-balancers loadbalancer lb",
+    "single-point-of-failure": "spof",
+  ]
+
+  /// Returns the name of the page that a word such as `failover` or `leader election` stands for, if it has one.
+  package static func pageName(forAlias alias: String) -> String? {
+    let word = alias.inLowercase.split(whereSeparator: "-_ ".contains).joined(separator: "-")
+    if word != alias, names.contains(word) { return word }
+    return aliases.first { $0.value.split(separator: " ").contains(word[...]) }?.key
+  }
+
   /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
-    let name = ["topology", "stacked", "external"].contains(name) ? "topologies" : name
     let topics = Topics.all + [inputProblem, Topics.recovery(named: name)].compactMap(\.self)
     if let topic = topics.first(where: {
       $0.name == name || $0.name == name + "s"

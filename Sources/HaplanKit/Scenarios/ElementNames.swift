@@ -85,10 +85,47 @@ struct ElementNames {
       throw Refusal("\(flag): `\(name)` is ambiguous; use \(Words.listed(choices, "or"))")
     }
     if let machine = machines.machine(name).flatMap(element(ofMachine:)) { return machine }
+    if flag == "--fail", Int(name) != nil {
+      throw Refusal(
+        "--fail takes names, not a number of failures; to see every pair of failures, pass --all-pairs. \(ownNames.capitalizedFirst)"
+      )
+    }
     let suggestion = suggestion(name, classes.flatMap { names(of: FailureClass($0)) })
     throw Refusal(
-      "\(flag): no machine, component or failure domain named `\(name)`"
-        + (suggestion.isEmpty ? "; use a name from `haplan diagram`, or TYPE=NAME" : suggestion))
+      "\(flag): no machine, component or failure domain named `\(name)` (\(ownNames))\(suggestion)")
+  }
+
+  /// The names of the machines and the failure domains, as in `machines: m1, m2; zones: a, b`.
+  private var ownNames: String {
+    let levels = assessments.flatMap(\.cluster.levelsWidestFirst).uniqued.map(FailureClass.domain)
+    let lists = ([.machine] + levels).filter { !names(of: $0).isEmpty }.map { type in
+      "\(Words.plural(of: type)): \(Words.truncated(names(of: type), after: Self.maxNamesShown))"
+    }
+    return lists.isEmpty ? "the input names no machines" : lists.joined(separator: "; ")
+  }
+
+  /// Separates the kinds of component from the other arguments of `--fail`. The user's own names come first.
+  func separatingUnnamed(in words: [String]) -> (named: [String], unnamed: [UnnamedFailure]) {
+    let levels = assessments.flatMap(\.cluster.levels)
+    var unnamed: [UnnamedFailure] = []
+    let named = words.compactMap { word -> String? in
+      let pieces = word.split(separator: ",")
+      let rest = pieces.filter { piece in
+        guard let failure = UnnamedFailure(piece.trimmingBlanks, levels: levels),
+          !isOwnName(failure.word)
+        else { return true }
+        unnamed.append(failure)
+        return false
+      }
+      if rest.count == pieces.count { return word }
+      return rest.isEmpty ? nil : rest.joined(separator: ",")
+    }
+    return (named, unnamed)
+  }
+
+  private func isOwnName(_ name: String) -> Bool {
+    !candidates(named: name).isEmpty || machines.machine(name) != nil
+      || exists(Element(.node, name))
   }
 
   /// Returns the distinct elements with a name. A machine includes the components named after it.

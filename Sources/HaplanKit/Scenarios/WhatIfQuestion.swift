@@ -51,7 +51,9 @@ package struct WhatIfQuestion: Sendable {
     let assessments = simulated(zip(described, supposed).map { $1?.assessment ?? $0 })
     let names = ElementNames(assessments: assessments)
     let maintained = try names.elements(maintained, flag: "--maintain", of: .node)
-    let failed = try names.elements(failures, flag: "--fail")
+    let (named, unnamed) = names.separatingUnnamed(in: failures)
+    let failed = try names.elements(named, flag: "--fail")
+    let instances = try instances(of: unnamed, in: assessments, besides: maintained + failed)
     let partition = try partition.map { text throws(Refusal) in
       try sides(of: text, names)
     }
@@ -62,7 +64,9 @@ package struct WhatIfQuestion: Sendable {
 
     lazy var checked = reading.evaluate(reading.clusters)
     let entries = assessments.enumerated().map { index, assessment in
-      let asked = (maintained + failed).uniqued.filter { ElementNames.has(assessment, $0) }
+      let asked =
+        (maintained + failed).uniqued.filter { ElementNames.has(assessment, $0) }
+        + instances[index].map(\.element)
       let unavailable = unavailableElements(of: assessment).filter { !asked.contains($0) }
       let all = asked + unavailable
       let answer: WhatIfReport.Answer =
@@ -77,16 +81,18 @@ package struct WhatIfQuestion: Sendable {
         ground: supposed[index].map { "\($0.reason), so this is the result \($0.words)" },
         memberAliases: assessment.cluster.memberAliases)
       entry.unavailable = unavailable
+      entry.worstCases = instances[index].filter { !$0.isKnown }.map(\.element)
       addDetails(to: &entry, from: assessment)
       return entry
     }
-    guard groupsFailures, partition == nil, !(maintained + failed).isEmpty else {
+    guard groupsFailures, partition == nil, !(maintained + failed).isEmpty || !unnamed.isEmpty
+    else {
       return WhatIfReport(clusters: entries)
     }
 
     // A reader wants the clusters that have one of the named elements.
-    let isAffected = assessments.map { assessment in
-      (maintained + failed).contains { ElementNames.has(assessment, $0) }
+    let isAffected = zip(assessments, instances).map { assessment, own in
+      !own.isEmpty || (maintained + failed).contains { ElementNames.has(assessment, $0) }
     }
     var report = WhatIfReport(clusters: zip(entries, isAffected).filter(\.1).map(\.0))
     report.unaffected = zip(entries, isAffected).filter { !$1 }.map(\.0.name)
@@ -97,9 +103,39 @@ package struct WhatIfQuestion: Sendable {
 
   /// Returns the clusters to simulate. A managed load balancer can fail only if `--fail` needs it to.
   private func simulated(_ assessments: [Assessment]) -> [Assessment] {
-    let known = try? ElementNames(assessments: assessments).elements(failures, flag: "--fail")
-    return known == nil
+    let names = ElementNames(assessments: assessments)
+    let (named, unnamed) = names.separatingUnnamed(in: failures)
+    let needsManagedBalancer =
+      (try? names.elements(named, flag: "--fail")) == nil
+      || unnamed.contains { $0.failureClass == .loadBalancer }
+    return needsManagedBalancer
       ? assessments.map { Assessment($0.cluster.withFallibleManagedBalancers) } : assessments
+  }
+
+  /// Returns, for each cluster, the instance that stands for each kind of component in `--fail`.
+  private func instances(
+    of unnamed: [UnnamedFailure], in assessments: [Assessment], besides others: [Element]
+  )
+    throws(Refusal) -> [[(element: Element, isKnown: Bool)]]
+  {
+    var instances = assessments.map { _ in [(element: Element, isKnown: Bool)]() }
+    for failure in unnamed {
+      var isFound = false
+      for (index, assessment) in assessments.enumerated() {
+        let failed =
+          others.filter(assessment.has) + unavailableElements(of: assessment)
+          + instances[index].map(\.element)
+        guard let instance = failure.instance(in: assessment, besides: failed) else { continue }
+        instances[index].append(instance)
+        isFound = true
+      }
+      guard isFound else {
+        throw Refusal(
+          "--fail \(failure.word): the input shows no \(Words.noun(of: failure.failureClass)) that is still up"
+        )
+      }
+    }
+    return instances
   }
 
   /// Returns whether the answer is a list of failures. For maintenance, it shows which ones are still survived.

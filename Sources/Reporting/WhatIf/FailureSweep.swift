@@ -120,9 +120,12 @@ package struct FailureSweep {
       omittedCount > 0
         ? "\(Words.counted(omittedCount, "more row")) not shown; -o json lists every pair." : nil,
       stopsScheduling
-        ? "While the control plane is down, pods keep running, but none is rescheduled." : nil,
+        ? Self.outageNote : nil,
     ].compactMap(\.self)
   }
+
+  static let outageNote =
+    "While the control plane is down, pods keep running, but none is rescheduled."
 
   /// The command to run next, with the sentence that introduces it.
   var nextCommand: (invitation: String, command: SuggestedCommand)? {

@@ -28,6 +28,8 @@ package struct WhatIfReport {
     package var unknown: [Unknown] = []
     /// The elements among `failed` that are unavailable in the input already.
     package var unavailable: [Element] = []
+    /// The elements among `failed` that stand for their kind, because the loss of no other one is worse.
+    package var worstCases: [Element] = []
     /// The clients with their own address that lose the API, although an API server is up.
     package var cutOff: [String] = []
     /// The API servers that keep running, but have no etcd member left.
@@ -86,6 +88,18 @@ package struct WhatIfReport {
 }
 
 extension WhatIfReport.Answer {
+  /// Whether one scenario leaves no scheduler working, on any side of a partition.
+  var stopsScheduling: Bool {
+    func isDown(_ outcomes: [Outcome]) -> Bool {
+      outcomes.contains { $0.service == .scheduling && $0.status == .down }
+    }
+    return switch self {
+    case .services(let outcomes, _): isDown(outcomes)
+    case .sides(let sides, _): sides.allSatisfy { isDown($0.services) }
+    case .scenarios, .failures: false
+    }
+  }
+
   /// Whether several sides of a partition could form a quorum, so that the etcd leader decides.
   var isLeaderContested: Bool {
     guard case .sides(let sides, let shared) = self else { return false }

@@ -140,12 +140,16 @@ package enum WhatIfText {
   }
 
   private static func page(of entry: WhatIfReport.Entry) -> Page {
-    let assumed = [entry.ground.map { "a typical topology: \($0)" }] + entry.assumed.map(\.text)
+    let worstCases = entry.worstCases.map {
+      "\(entry.name(of: $0)) fails, because losing another \(Words.noun(of: $0.failureClass)) is no worse"
+    }
+    let assumed =
+      [entry.ground.map { "a typical topology: \($0)" }] + worstCases + entry.assumed.map(\.text)
     let unknown = [LabeledLine]("Unknown", entry.unknown.map(\.text))
     guard case .failures(let sweep) = entry.answer else {
       return Page(
-        blocks: blocks(of: entry), labeled: [LabeledLine]("Assumed", assumed) + unknown, notes: [],
-        next: nil)
+        blocks: blocks(of: entry), labeled: [LabeledLine]("Assumed", assumed) + unknown,
+        notes: entry.answer.stopsScheduling ? [FailureSweep.outageNote] : [], next: nil)
     }
 
     let assumptions = [LabeledLine]("Assumed", assumed + sweep.assumptions)

@@ -39,8 +39,8 @@ struct Explain: ParsableCommand {
 
     let name = name.joined(separator: " ")
     if name == Help.optionsTopic { return try Output.print(Help.optionsPage) }
-    let text = output == .text ? Explanation.text(of: name) : Manual.markdown(of: name)
-    guard let text else {
+    let page = output == .text ? Explanation.text(of:) : Manual.markdown(of:)
+    guard let text = page(name) ?? Explanation.pageName(forAlias: name).flatMap(page) else {
       let guess = Spelling.hint(Spelling.nearest(to: name, among: Self.names))
       Output.notice("unknown rule or topic `\(name)`\(guess)")
       Output.printToStandardError(Self.pages(mentioning: name))

@@ -15,11 +15,13 @@ struct WhatIf: ClusterCommand {
         haplan what-if cluster.yaml --fail a,m3           zone a plus node m3
         haplan what-if cluster.yaml --maintain m1         one failure during a drain
         haplan what-if cluster.yaml --partition 'a|b,c'
+        haplan what-if cluster.yaml --fail etcd-leader    the worst such instance
         haplan plan --zones a,b,c | haplan what-if - --partition 'a|b,c'  simulate it
         haplan what-if -o json cluster.yaml --all-pairs
 
       In --fail TYPE=NAME, TYPE is node, etcd-member, api-server, controller-manager, scheduler, \
-      load-balancer, machine, or a failure-domain type from the input, such as zone.
+      load-balancer, machine, or a failure-domain type from the input, such as zone. \
+      A TYPE alone fails the instance whose loss is worst.
       """)
 
   @Option(name: .output, help: "Output format.")

@@ -43,7 +43,7 @@ import Testing
   @Test(arguments: [
     "plan --tolerate 2", "plan --masters=5", "plan -n 5", "plan --members 5", "plan --members 3,5",
     "table --stacked", "table --availability", "what-if --members 3", "compare stacked external",
-    "quorum 5", "design", "availability", "explain lease", "explain stacked or external",
+    "quorum 5", "design", "availability", "explain latency", "explain stacked or external",
     "check --nodes 3 --zones 2", "plan --availability 99.99", "plan --sites 2 --witness",
   ])
   func `a design question leads to a command that needs no file`(guess: String) throws {
@@ -56,8 +56,8 @@ import Testing
     ("plan --tolerate 2", "--survive 2"), ("table --availability", "--assume"),
     ("check --members 5", "table --members"), ("quorum 5", "explain quorum"),
     ("simulate", "what-if"), ("compare stacked external", "table --topology"),
-    ("validate cluster.yaml", "check cluster.yaml"), ("explain failover", "explain timings"),
-    ("explain leader election", "explain timings"),
+    ("validate cluster.yaml", "check cluster.yaml"), ("explain latency", "explain timings"),
+    ("availability cluster.yaml", "table cluster.yaml --assume"),
   ])
   func `the best match comes first`(guess: String, part: String) throws {
     let examples = try suggestions(for: guess)
@@ -120,9 +120,21 @@ import Testing
   }
 
   @Test func `explain lists the topics and rules that mention a word`() throws {
-    let pages = try suggestions(for: "explain lease")
+    let pages = try suggestions(for: "explain vip")
     #expect(pages.contains("haplan explain timings"))
-    #expect(pages.contains("haplan explain leader-elect-lease-not-greater-than-renew"))
+    #expect(pages.contains("haplan explain vip-ignores-api-server"))
+  }
+
+  @Test(arguments: [
+    ("failover", "timings"), ("lease", "timings"), ("leader election", "timings"),
+    ("leader_election", "timings"), ("etcd-servers", "etcd-servers-incomplete"),
+    ("stacked vs external", "topologies"), ("two data centers", "domains"), ("majority", "quorum"),
+    ("requirements", "survive"), ("disaster recovery", "recovery"), ("baseline", "configuration"),
+    ("exit code", "output"), ("LB", "lb-single-instance"), ("spof", "single-point-of-failure"),
+  ])
+  func `explain opens a page for its usual names`(name: String, page: String) throws {
+    let result = try directory.haplan("explain \(name)")
+    #expect(result.status == 0 && result.stdout.lowercased().hasPrefix(page), "\(result)")
   }
 
   @Test(arguments: ["xyzzy", "''", "5", "ease"])
