@@ -12,6 +12,7 @@ public struct DisabledVIP: Sendable {
     self.span = span
   }
 
+  /// The problem to report if the address is needed.
   public var problem: InputProblem {
     InputProblem(
       "kube-vip does not serve the control-plane VIP \(address) because cp_enable is false", span)

@@ -3,6 +3,7 @@ public import Syntax
 /// An inventory group or a file that could be the control plane instead of the one in use, and that would give it
 /// another number of nodes.
 public struct Rival: Hashable, Sendable {
+  /// The group or the file.
   public enum Source: Hashable, Sendable {
     case group(String, hosts: [String])
     /// A scan uses the file once `config` excludes `pattern`, which matches the file in use.

@@ -277,7 +277,11 @@ import Testing
     #expect(result.status == 0, "\(result.stdout)")
     let skipped = try #require(try result.json()["skipped"] as? [[String: String]])
     #expect(skipped == [["path": template.name, "reason": "templated"]])
-    #expect(result.stderr.contains("skipped \(template.name): templates must be rendered first"))
+    // A kubeadm config cannot change the verdict of a spec, but another spec is another cluster.
+    let notice =
+      template.name == "kubeadm.yaml"
+      ? "skipped 1 file (template)" : "skipped \(template.name): templates must be rendered first"
+    #expect(result.stderr.contains(notice), "\(result.stderr)")
     #expect(try Haplan.run(["check", "--strict", "."], cwd: directory.url).status == 2)
   }
 

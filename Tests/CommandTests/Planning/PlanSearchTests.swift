@@ -138,7 +138,7 @@ import Testing
       ["plan", "-", "-v", "-o", "text", "--survive", "1 zone", "--survive", "1 load-balancer"],
       text: PlanTests.request)
     // External etcd needs two more machines, at 10 each.
-    #expect(result.stdout.contains(/\* +cost +36 +56\n/), "\(result.stdout)")
+    #expect(result.stdout.contains(/\nCost +36 +56\n/), "\(result.stdout)")
     let limited = try Haplan.run([
       "plan", "--survive", "1 zone", "--nodes", "3", "-v", "-o", "text",
     ])

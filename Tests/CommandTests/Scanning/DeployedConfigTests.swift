@@ -109,7 +109,7 @@ import Testing
       "spray/contrib/kubeadm.yaml": Files.kubeadm(),
       "spray/inventory/prod/hosts.ini": Files.inventory(group: "kube_control_plane"),
     ])
-    #expect(result.stderr.contains("skipped kubespray's own contrib/ and roles/ in spray"))
+    #expect(result.stderr.contains("skipped 2 directories; -v lists them"))
     #expect(result.stdout.contains("prod: survives") && result.stdout.contains("in 1 file"))
   }
 

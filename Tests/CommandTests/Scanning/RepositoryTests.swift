@@ -116,8 +116,7 @@ import Testing
   @Test func `files that are skipped by name are reported`() throws {
     let data = Data(Specs.twoMembers.utf8)
     #expect(
-      try check(beside: "tests/pair.yaml", data).stderr.contains(
-        "tests: named like test data\n"))
+      try check(beside: "tests/pair.yaml", data).stderr.contains("skipped 1 directory (test data)"))
     #expect(try check(beside: "tests/values.yaml", Data("a: 1\n".utf8)).stderr.isEmpty)
   }
 
@@ -185,7 +184,7 @@ import Testing
     ("haproxy.cfg", "404: Not Found", "contains an HTTP 404 error message; skipped"),
     ("k0sctl.yaml", "\0GITCRYPT\0\u{1}", "is encrypted and must be decrypted first; skipped"),
     ("group_vars/hosts.yml", "$ANSIBLE_VAULT;1.1;AES256\n6161\n", ""),
-    ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", "ignored"),
+    ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", "skipped 1 file"),
   ])
   func `skipped files are reported`(name: String, text: String, reason: String) throws {
     let result = try check(beside: name, Data(text.utf8))

@@ -94,12 +94,12 @@ import Testing
 
   @Test func `diff prints a notice once, and ends with its result`() throws {
     let files = [
-      "old/shop/cluster.yaml": Self.sound, "old/hack/kind.yaml": Self.kind,
+      "old/shop/cluster.yaml": Self.sound, "old/examples/hosts.ini": "[kube_control_plane]\na\n",
       "new/shop/cluster.yaml": Self.sound.replacing("3", with: "5"),
-      "new/hack/kind.yaml": Self.kind,
+      "new/examples/hosts.ini": "[kube_control_plane]\na\n",
     ]
     let growth = try run(["diff", "old", "new"], files)
-    #expect(growth.stderr.ranges(of: "kind.yaml").count == 1)
+    #expect(growth.stderr.ranges(of: "skipped 1 file").count == 1, "\(growth)")
     #expect(growth.stdout.hasSuffix("\npassed: 1 cluster changed, no regressions\n"))
     #expect(
       try run(["diff", "new", "old"], files).stdout.hasSuffix("\nfailed: 1 cluster got worse\n"))

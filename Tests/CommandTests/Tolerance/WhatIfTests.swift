@@ -146,7 +146,7 @@ import Testing
   }
 
   @Test(arguments: [
-    (["--fail", "zone"], "TYPE=NAME"), (["--fail", "zne=a"], "`zone`"),
+    (["--fail", "shelf"], "zones: a, b"), (["--fail", "zne=a"], "`zone`"),
     (["--fail", "node=master-9"], "did you mean `master-1`?"),
     (["--maintain", "zone=a"], "a node"),
     (["--partition", "a"], "two sides"), (["--partition", "a|"], "each side"),

@@ -245,14 +245,24 @@ import Testing
     #expect(repository.outcomes(of: repository.read())["\(terraform)/variables.tf"] == outcome)
   }
 
-  @Test func `check names an ignored file that has findings of its own`() throws {
-    let twoMembers = Self.inventory(1).replacing("m3 ansible_host=10.1.0.3\n", with: "")
-    for (text, isNamed) in [(twoMembers, true), (Self.inventory(1), false)] {
+  @Test func `check names an ignored file with findings of its own, unless it is a backup`() throws
+  {
+    let sound = "[Service]\nExecStart=/usr/bin/kube-scheduler --leader-elect-lease-duration=15s\n"
+    let faulty = sound.replacing("15s", with: "5s")
+    let (used, overridden) = (
+      "m1/etc/systemd/system/kube-scheduler.service", "m1/lib/systemd/system/kube-scheduler.service"
+    )
+
+    for (path, text, isNamed) in [
+      (overridden, faulty, true), (overridden, sound, false), (used + ".bak", faulty, false),
+    ] {
       let repository = try TestRepository([
-        ("hosts.ini", Self.inventory(1)), ("hosts.ini.bak", text),
+        ("hosts.ini", Self.inventory(1)), (used, sound), (path, text),
       ])
       let report = Checking.report(of: repository.read(), options: Options())
-      #expect(report.notices.contains { $0.contains("hosts.ini.bak has warnings") } == isNamed)
+      #expect(
+        report.notices.contains { $0.contains("\(path) has warnings") } == isNamed,
+        "\(path): \(report.notices)")
     }
   }
 }

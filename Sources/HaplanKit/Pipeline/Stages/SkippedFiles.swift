@@ -98,8 +98,10 @@ struct SkippedFiles {
       return
     }
 
-    // Nothing is known about the content of an encrypted file.
-    if rule == .encrypted || input.unrendered.contains(where: mayBeOtherCluster) {
+    // Nothing is known about the content of an encrypted file, and each spec is a cluster of its own.
+    if rule == .encrypted || input.isOwnFormat
+      || input.unrendered.contains(where: mayBeOtherCluster)
+    {
       needingNotice.insert(input.file.id)
       return
     }
