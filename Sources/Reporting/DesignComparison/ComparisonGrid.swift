@@ -15,6 +15,9 @@ struct ComparisonRow {
     self.cells = cells
   }
 
+  /// The row with only the results, for a table with a row per design.
+  var withoutCauses: ComparisonRow { ComparisonRow(label, cells.map { .init($0.text, $0.tone) }) }
+
   var differs: Bool { Set(cells.map(\.plainText)).count > 1 }
 }
 

@@ -34,10 +34,7 @@ extension DesignComparison {
     if names.count <= Self.maxDesignsInTallGrid, let tall = sideBySide.last, tall.fits {
       return [tall]
     }
-    let withoutCauses = rows.map {
-      ComparisonRow($0.label, $0.cells.map { .init($0.text, $0.tone) })
-    }
-    return gridsWithRowPerDesign(withoutCauses[...], on: terminal)
+    return gridsWithRowPerDesign(rows.map(\.withoutCauses)[...], on: terminal)
   }
 
   /// Returns a grid with a row for each design, or several if its figures do not fit side by side either.
@@ -74,7 +71,7 @@ extension DesignComparison {
     return ReviewGrid(
       kind: .failures, headings: ["Design"] + rows.map(\.label),
       rows: names.enumerated().map { column, name in
-        .init(cells: [.init(name)] + rows.map(\.cells[column]))
+        .init(cells: [.init(name)] + rows.map(\.withoutCauses.cells[column]))
       })
   }
 
