@@ -37,6 +37,7 @@ import Testing
     var isHealthy: Bool {
       summary.standing != .fatal && !(1...2).contains(cluster.etcd.members.count)
         && (!cluster.isControlPlaneComplete || cluster.controlPlaneNodes.count > 2)
+        && cluster.stated.rivals.allSatisfy { $0.nodeCount > 2 }
     }
 
     /// The rules that report the input as it is, or once it has three nodes. A settled fact may raise
