@@ -7,7 +7,7 @@ extension Topics {
     name: "recovery", title: "repairing a broken control plane",
     text: """
       Without quorum, running pods keep running, but none is started or rescheduled.
-      First try to bring the machine back. One returning member restores quorum with
+      First try to bring the machines back. Returning members restore quorum with
       no other step and no loss. If that is impossible, these commands print the steps
       with your own names. haplan changes nothing itself.
 
