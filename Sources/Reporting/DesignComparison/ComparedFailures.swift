@@ -7,7 +7,7 @@ internal import Syntax
 /// `FailureList` gives every result.
 struct ComparedFailures {
   let designs: [ComparedDesign]
-  /// Whether the rows stop at two failures, to leave room for many designs.
+  /// Whether more than two failures get only the row that decides quorum, to leave room for many designs.
   let isBrief: Bool
 
   /// The loss of several machines or failure domains of one kind.
@@ -62,9 +62,10 @@ struct ComparedFailures {
     }
     let survived = rows.filter { $0.cells.contains { $0.tone == .good } }.map(\.loss)
     let survivedCounts = survived.filter { nodeKinds.contains($0.kind) }.map(\.count)
-    let counts = survivedCounts.isEmpty || isBrief ? [2] : survivedCounts
+    let counts = survivedCounts.isEmpty ? [2] : survivedCounts
 
     let shown = rows.filter { loss, cells in
+      if isBrief, loss.count > 2, loss.kind != nodeKinds.last { return false }
       if nodeKinds.contains(loss.kind) { return counts.contains(loss.count) }
       if loss.kind != .machine, survived.contains(loss) { return true }
       if loss.kind.isDomain { return survived.isEmpty && loss.count == 2 }

@@ -133,7 +133,8 @@ extension DesignComparison {
       let areMachinesKnown = figures("tolerance/machine").allSatisfy { $0?.count != nil }
       let limit =
         areMachinesKnown
-        ? ", but no design survives every loss of \(Words.counted(failure.count, "machine"))" : ""
+        ? ", but none of these designs survives every loss of \(Words.counted(failure.count, "machine"))"
+        : ""
       return [
         choice, "\(subject(columns, "also survives", "also survive")) the loss of \(loss)\(limit)",
       ]

@@ -16,15 +16,14 @@ extension DesignComparison {
         design.omissions(isGenerated: premises != nil) + (isDetailed ? design.failoverRisks : [])
       },
     ].compactMap(\.self)
-    guard
-      let level = designs.compactMap(\.failover).first(where: { $0.domainSeconds != nil })?.level
-    else {
+    let slowerColumns = designs.indices.filter { designs[$0].failover?.domainSeconds != nil }
+    guard let level = slowerColumns.first.flatMap({ designs[$0].failover?.level }) else {
       return limits
     }
 
     let slowerFailover =
-      "Controller failover takes longer after the loss of a \(DomainType(level).noun), because the standby then "
-      + "also waits for a lost etcd member."
+      "With \(phrase(forDesigns: slowerColumns.map { names[$0] })), controller failover takes longer after the loss of "
+      + "a \(DomainType(level).noun), because the standby then also waits for a lost etcd member."
     return [slowerFailover] + (limits.isEmpty ? [] : [limits.joined(separator: " ")])
   }
 

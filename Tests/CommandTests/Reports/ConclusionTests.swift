@@ -29,7 +29,7 @@ import Testing
     (
       "external",
       "stacked is the smallest design that survives any 1 machine. external also survives the loss of 2 "
-        + "control-plane nodes, but no design survives every loss of 2 machines."
+        + "control-plane nodes, but none of these designs survives every loss of 2 machines."
     ),
     (
       "four",

@@ -118,6 +118,14 @@ import Testing
   @Test func `many designs get a row each in Markdown too`() throws {
     let page = try directory.haplan("table --members 1,3,4,5,7").stdout
     #expect(page.contains("\n| external-7 | 3 + 7 etcd | 4 of 7 | up |"), "\(page)")
+    #expect(
+      page.contains("| Any 3 etcd hosts |") && !page.contains("Any 3 control-plane"), "\(page)")
+  }
+
+  @Test func `the note on a slower failover names only the designs that have one`() throws {
+    let page = try directory.haplan("table --members 3 --zones 3").stdout
+    #expect(page.contains("| Controller failover | 24 s | 24 s (zone: 39 s) |"), "\(page)")
+    #expect(page.contains("With external-3, controller failover takes longer"), "\(page)")
   }
 
   @Test func `twelve designs fit 80 columns`() throws {
