@@ -90,7 +90,7 @@ import Testing
         }
       }
     }
-    #expect(checked > 40 || Sample.isSliced)
+    Sample.expectCases(checked, atLeast: 40)
   }
 
   /// Returns whether some case of a row such as `Any 2 zones` takes the control plane down.
