@@ -96,12 +96,30 @@ import Testing
       #expect(newSeconds <= max(oldSeconds, Double(limit) / 1e9), context)
     }
 
-    // A limit that safe timings can meet is met, unless the installer would revert them.
+    // A limit that safe timings can meet is met, unless the installer would revert them. The next law covers that.
     if before.cluster.allowsRetiming,
       let limit = before.cluster.stated.requirements?.controllerTakeover?.value,
       case .set = before.failover.leaseChoice(within: limit)
     {
       #expect(after.requirements.map(\.status) == [.met], context)
+    }
+  }
+
+  @Test(arguments: Array(1...680).sampled(every: 136).sliced)
+  func `no fix shortens a lease that OpenShift manages`(seed: Int) throws {
+    let spec = spec(seed: seed).replacing(/managedBy: .*/, with: "managedBy: openshift")
+    let files = try AdvisedFiles(spec)
+    let before = try files.assessment
+
+    files.run(.fix(unsafe: true))
+    let after = try files.assessment
+    let context: Comment = "\(spec)\nbecame\n\(try files.text)"
+
+    // The correction of a faulty lease may lengthen it. Only a limit is a reason to shorten it.
+    for component in Component.electing {
+      let old = try #require(timings(of: component, in: before))
+      let new = try #require(timings(of: component, in: after))
+      #expect(new.lease >= old.lease, context)
     }
   }
 

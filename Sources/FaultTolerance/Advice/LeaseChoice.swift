@@ -47,9 +47,7 @@ extension FailoverModel {
     return repair.corrections(of: fault).map { corrected in
       // A round lease is easier to read, but a lease for a stall grows only as far as it must.
       let preferred = fault == .stall ? corrected : repair.roundingLease(of: corrected)
-      guard let component, !hasUnknownWait,
-        let limit = cluster.stated.requirements?.controllerTakeover?.value
-      else { return preferred }
+      guard let component, !hasUnknownWait, let limit = retimingLimit else { return preferred }
 
       // The defaults need no new retry period, for which an installer may have no variable.
       let defaults: [LeaseTimings] = repair.isStalled(.standard) ? [] : [.standard]
@@ -79,11 +77,17 @@ extension FailoverModel {
     return shared == .standard || model.meets(limit, with: shared, for: component) ? shared : nil
   }
 
+  /// The limit in nanoseconds for which fixes choose timings; `nil` if there is none, or if the installer would revert
+  /// those timings.
+  private var retimingLimit: Int64? {
+    cluster.allowsRetiming ? cluster.stated.requirements?.controllerTakeover?.value : nil
+  }
+
   /// Returns the timings that every replica of a component gets to meet the cluster's limit, if it misses that.
   private func requiredTimings(of component: Component) -> LeaseTimings? {
     // A component that does not start has no takeover time, and so no fix for the limit.
     let starts = assessment.replicaTimings(of: component)?.contains(where: \.isRefused) == false
-    guard starts, let limit = cluster.stated.requirements?.controllerTakeover?.value,
+    guard starts, let limit = retimingLimit,
       case .set(let timings, let slow) = leaseChoice(within: limit), slow.contains(component)
     else { return nil }
     return timings

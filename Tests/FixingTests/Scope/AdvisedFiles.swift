@@ -1,5 +1,6 @@
 import ClusterModel
 import Discovery
+import FaultTolerance
 import Fixing
 import Foundation
 import HaplanKit
@@ -54,6 +55,11 @@ final class AdvisedFiles {
   var faults: [Finding] {
     Checking.report(of: Reading.read(options), options: options, detail: .findings).findings
       .filter { $0.severity > .note }
+  }
+
+  /// The assessment of the first cluster.
+  var assessment: Assessment {
+    get throws { Assessment(try #require(Reading.read(options).clusters.first)) }
   }
 
   /// The spec of each cluster, by name.
