@@ -245,9 +245,8 @@ package enum Manual {
     are layouts and sentences, including `message` and `verdict` in JSON. Rewording does not invalidate a
     baseline or change a fingerprint in a SARIF or GitLab report.
 
-    A release can correct a wrong result, read more files, or add a rule. A new finding is at most a
-    warning, unless the cluster is down or does not meet a stated requirement. If you use
-    `--fail-on warning`, pin the haplan version.
+    A release can correct a wrong result, read more files, or add a rule, and so find a new
+    [error](ci.md#decide-what-fails-the-build). Pin the haplan version in CI.
     """
 
   private static var topics: [String] {

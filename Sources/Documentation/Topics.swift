@@ -272,20 +272,18 @@ package struct Topics: Sendable {
         lab        For clusters that are not meant to be highly available. Config that
                    cannot work is still an error, but most findings about redundancy
                    are notes or are not reported.
-        standard   For highly available clusters. Weaknesses are warnings or errors.
+        standard   For highly available clusters.
         prod       Like standard, but some notes and warnings are more severe.
-        auto       The default: standard if the cluster appears to be designed for
-                   high availability, and lab otherwise.
+        auto       The default: standard, unless the cluster is one of these labs:
 
-      auto selects standard if the input has any of these:
+        - a kind cluster, because all nodes share one machine
+        - a spec or description with one node, and an `environment` other than
+          production
+        - any other input with one node
+        - config without a node count, an endpoint or a joining node
 
-        - two or more API servers, or two or more voting etcd members
-        - a load balancer with two or more backends (except for OpenShift)
-        - two or more machines that share a virtual IP
-        - a survive requirement
-
-      A control-plane endpoint alone is not enough. For kind clusters, auto always
-      selects lab, because all nodes share one machine.
+      Except with kind, several etcd members, load balancer backends or holders of a
+      virtual IP rule out a lab, and so does a survive requirement.
 
       The first of these that is set applies:
 

@@ -86,6 +86,7 @@ package struct FixAttribution {
     for (index, share) in zip(resolved, shares) where !share.steps.isEmpty {
       appendSteps(share.steps, toFixAt: index)
       findings[index].guess = share.guess ?? supposition
+      findings[index].alternative = share.alternative
       if share.guess == nil { supposition = nil }
       findings[index].mentionRemoval(of: removed)
       if edit.option.cluster.etcd.voters.count > original.etcd.voters.count {

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import HaplanKit
 internal import Rendering
 internal import Reporting
@@ -176,24 +177,27 @@ struct FixConflict {
       }
     }
 
-    // A component that does not start has no takeover time. Its repair matters more than the limit that it reveals.
+    // A component that does not start has no takeover time, and no lease to compare. Its repair matters more
+    // than the faults that it reveals, unless one of them can stop a service.
     func isRevealedByRepair(_ error: Finding) -> Bool {
-      error.risk.type == Risk.slowTakeover.type
+      (error.risk.type == Risk.slowTakeover.type || !error.canStopService)
         && batch.flatMap(\.findings).contains { $0.stopsComponent && $0.cluster == error.cluster }
     }
 
-    func isKnownByRule(_ error: Finding) -> Bool {
-      if oldErrors.contains([error.cluster, error.rule]) { return true }
-      // A requirement that was not met stays unproven until the user replaces the placeholders.
-      return error.rule == Catalog.unprovenRequirement.name
-        && oldErrors.contains([error.cluster, Catalog.unmetRequirement.name])
+    func isKnownByRule(_ error: Finding, before edit: TopologyEdit) -> Bool {
+      oldErrors.contains([error.cluster, error.rule])
+        || !error.rulesOutChange(to: Assessment(edit.improvement.original))
     }
 
-    return after.findings.filter { $0.severity == .error }.compactMap { error in
+    // A value that a fix makes up is an error on purpose, until the user replaces it.
+    let errors = after.findings.errorsBesidesMadeUpValues
+    return errors.compactMap { error in
       let (key, place) = locate(error, in: after)
       let topologyProposal = topologyProposals[error.cluster]?.first
       // A change of topology moves and rewords a cluster's errors, so only their rules are compared.
-      let isKnown = topologyProposal == nil ? isKnownByPlace(place, key: key) : isKnownByRule(error)
+      let isKnown =
+        topologyProposal?.topology.map { isKnownByRule(error, before: $0) }
+        ?? isKnownByPlace(place, key: key)
       if isKnown || isRevealedByRepair(error) { return nil }
 
       return FixConflict(

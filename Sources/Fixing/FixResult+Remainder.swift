@@ -126,8 +126,7 @@ extension FixResult {
     let spans = [finding.span] + finding.related.map(\.span)
     let placeholders = index.placeholders(at: spans)
     // A requirement that depends on placeholders needs no step besides replacing them.
-    let placeholderRules = [Catalog.placeholder.name, Catalog.unprovenRequirement.name]
-    if placeholderRules.contains(finding.rule), !placeholders.isEmpty {
+    if Catalog.rulesOfMadeUpValues.contains(finding.rule), !placeholders.isEmpty {
       return tasks(replacing: placeholders.uniqued(by: \.value), index: index)
     }
 

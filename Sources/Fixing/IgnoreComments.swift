@@ -1,13 +1,41 @@
 internal import ClusterModel
 internal import FormatSupport
-internal import HaplanKit
-internal import Rendering
-internal import Reporting
+package import HaplanKit
+package import Rendering
+package import Reporting
 internal import Rules
 internal import Syntax
 
 /// Builds the `# haplan: ignore[…]` comments that suppress findings.
-enum IgnoreComments {
+package enum IgnoreComments {
+  /// Returns the command that accepts the findings which fail a run, or `nil` if none is a risk to accept.
+  /// It writes a baseline if a file cannot have comments.
+  package static func command(accepting report: CheckReport, options: Options) -> SuggestedCommand?
+  {
+    guard report.fails, report.problems.isEmpty, options.isRepeatable else { return nil }
+
+    // A comment in saved output would be lost, and an outage needs a repair.
+    let excluded = report.clusters.filter { entry in
+      entry.isDown || entry.cluster.formats.allSatisfy { $0.has(.showsRunningCluster) }
+    }
+    let excludedNames = Set(excluded.map(\.name))
+    let risks = report.findings.filter {
+      $0.failsRun && $0.isAcceptable && $0.cluster.map(excludedNames.contains) != true
+    }
+    if risks.isEmpty { return nil }
+
+    guard risks.allSatisfy({ report.files.file($0.span.file).map(allowsComments) == true }) else {
+      return options.command([
+        "check", "--write-baseline", options.baselinePath ?? "haplan-baseline.json",
+      ])
+    }
+    if risks.count == report.findings.count { return options.command(Options.wordsToIgnore([])) }
+
+    var options = options
+    options.selected = []
+    return options.command(Options.wordsToIgnore(risks.map(\.rule).uniqued))
+  }
+
   /// Returns one comment for each statement in which a finding starts.
   static func proposals(for report: CheckReport, of reading: Reading, reason: String) -> [Proposal]
   {

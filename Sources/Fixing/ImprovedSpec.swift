@@ -56,7 +56,8 @@ package struct ImprovedSpec {
     let spec = SpecInput(Array(yaml.utf8), like: options)
     let fixed = Fixer.fix(spec.list, options: spec.options, way: way) { _ in nil }
 
-    let failedRules = fixed.report.findings.filter { $0.severity == .error }.map(\.rule).uniqued
+    // The values to replace have notices of their own.
+    let failedRules = fixed.report.findings.errorsBesidesMadeUpValues.map(\.rule).uniqued
     notices += failedRules.map { rule in
       "\(clusterName): the spec still has error[\(rule)]; run `haplan check` on it for the fix"
     }

@@ -121,6 +121,7 @@ struct CheckRequest {
     report = advice.added(to: report, isTopologyOnly: !showsEveryFixCommand(for: report))
 
     applyFailOn(to: &report.findings, of: reading)
+    report.acceptCommand = IgnoreComments.command(accepting: report, options: input.options)
     if input.isQuiet { report.findings.removeAll { !$0.failsRun } }
     try deliver(report)
     return report
@@ -151,7 +152,7 @@ struct CheckRequest {
 
   private func exitStatus(for report: CheckReport) -> ExitStatus {
     guard report.problems.isEmpty, !hasUnwrittenFixes else { return .impossible }
-    return report.findings.contains(where: \.failsRun) ? .found : .done
+    return report.fails ? .found : .done
   }
 
   /// Checks the inputs now and whenever one changes, until interrupted.

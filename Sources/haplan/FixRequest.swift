@@ -108,10 +108,10 @@ struct FixRequest {
           + "delete the new comments and add `--select \(rules[0])`")
     }
 
-    let warnings = result.report.findings.filter { $0.severity == .warning }.map(\.rule).uniqued
-    if isSelective, !warnings.isEmpty {
+    let others = result.report.findings.filter { $0.severity > .note }.map(\.rule).uniqued
+    if isSelective, !others.isEmpty {
       Output.notice(
-        "not suppressed: \(Words.few(warnings)); `haplan diff` still fails on a new warning")
+        "not suppressed: \(Words.few(others)); `haplan diff` still fails on a new error or warning")
     }
   }
 }

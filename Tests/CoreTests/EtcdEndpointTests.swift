@@ -8,7 +8,7 @@ import Testing
   private static let members = ("vvv" as Members).spec()
   private static let wrongPort = "error[etcd-servers-peer-port]"
   private static let wrongScheme = "error[etcd-servers-scheme-mismatch]"
-  private static let incomplete = "warning[etcd-servers-incomplete]"
+  private static let incomplete = "error[etcd-servers-incomplete]"
 
   /// Returns three members, of which the last has another client URL.
   private static func members(last url: String) -> String {
@@ -95,26 +95,27 @@ import Testing
     // These members have names, so another one is a typo or an alias.
     ("db1 db2 db3", named, "", ""),
     ("db1 db2 bd3", named, incomplete, "if bd3 is a DNS alias"),
+    ("db1 db2 archive", named, "warning[etcd-servers-incomplete]", "if archive is a DNS alias"),
     ("db1 bd2", named, incomplete, "cannot fail over to the rest"),
-    ("db1 db2 db3 db9", named, "warning[etcd-servers-unknown-endpoint]", "if db9 is a DNS alias"),
+    ("db1 db2 db3 db9", named, "error[etcd-servers-unknown-endpoint]", "if db9 is a DNS alias"),
     (
       "db1 db2 db3 bd4", named.replacing("db3", with: "db3, {name: db4, learner: true}"),
-      "warning[etcd-servers-unknown-endpoint]", "replace bd4 with db4"
+      "error[etcd-servers-unknown-endpoint]", "replace bd4 with db4"
     ),
 
     // These are only counted, so only a surplus shows.
     ("1 2 3", "etcd: {topology: external, count: 3}", "", ""),
     ("1 2 3 3:12379", "etcd: {topology: external, count: 3}", "", ""),
     (
-      "1 2", "etcd: {topology: external, count: 1}", "warning[etcd-servers-unknown-endpoint]",
+      "1 2", "etcd: {topology: external, count: 1}", "error[etcd-servers-unknown-endpoint]",
       "2 hosts for 1"
     ),
     (
-      "1 2 3 4", "etcd: {topology: external, count: 3}", "warning[etcd-servers-unknown-endpoint]",
+      "1 2 3 4", "etcd: {topology: external, count: 3}", "error[etcd-servers-unknown-endpoint]",
       "4 hosts for 3"
     ),
   ])
-  func `a host that may be a member is never an error`(
+  func `a host that may be a member is an error only if it cannot be an alias of a missing one`(
     list: String, etcd: String, findings: String, text: String
   )
     throws
@@ -218,7 +219,7 @@ import Testing
 
   /// A member list shows the client URLs that a member had when it last started.
   @Test(arguments: [
-    ("10.8.1.1:2379", ""), ("10.8.1.2:2379", "warning[etcd-servers-unknown-endpoint]"),
+    ("10.8.1.1:2379", ""), ("10.8.1.2:2379", "error[etcd-servers-unknown-endpoint]"),
   ])
   func `an endpoint that a member advertises is not unknown`(advertised: String, findings: String)
     throws
@@ -231,7 +232,7 @@ import Testing
   }
 
   /// The member list lacks the member of this unit.
-  @Test(arguments: [(2379, ""), (12379, "warning[etcd-servers-unknown-endpoint]")])
+  @Test(arguments: [(2379, ""), (12379, "error[etcd-servers-unknown-endpoint]")])
   func `an endpoint that an unlisted member advertises is not unknown`(port: Int, findings: String)
     throws
   {

@@ -12,20 +12,20 @@ import Testing
   private static let shared: [(members: Members, list: String, findings: String, fix: String)] = [
     ("vvv", "1 2 3", "", "none"),
     ("vvv", "3 1 2", "", "none"),
-    ("vvv", "1 3", "warning\(incomplete)", "safe: 1 2 3"),
+    ("vvv", "1 3", "error\(incomplete)", "safe: 1 2 3"),
     ("vvv", "2", "error\(incomplete)", "safe: 1 2 3"),
-    ("vvvvv", "1 2 3", "warning\(incomplete)", "safe: 1 2 3 4 5"),
+    ("vvvvv", "1 2 3", "error\(incomplete)", "safe: 1 2 3 4 5"),
     ("vvvvv", "1 2", "error\(incomplete)", "safe: 1 2 3 4 5"),
 
     // A learner serves no writes, and a member that never started serves nothing.
     ("vvvl", "1 2 3", "", "none"),
-    ("vvvl", "1 2", "warning\(incomplete)", "safe: 1 2 3"),
+    ("vvvl", "1 2", "error\(incomplete)", "safe: 1 2 3"),
     ("vvvvu", "1 2 3 4", "", "none"),
 
     // An unknown endpoint is a typo if it takes the place of a member. A spare one may be intended.
-    ("vvv", "1 9 3", "warning\(incomplete)", "safe: 1 2 3"),
-    ("vvv", "1 2 8 9", "warning\(incomplete)", "safe: 1 2 8 9 3"),
-    ("vvv", "1 2 3 9", "warning\(unknown)", "unsafe: 1 2 3"),
+    ("vvv", "1 9 3", "error\(incomplete)", "safe: 1 2 3"),
+    ("vvv", "1 2 8 9", "error\(incomplete)", "safe: 1 2 8 9 3"),
+    ("vvv", "1 2 3 9", "error\(unknown)", "unsafe: 1 2 3"),
     ("vvv", "9", "error\(unknown)", "safe: 1 2 3"),
     ("vvv", "6 7 8 9", "error\(unknown)", "safe: 1 2 3"),
 
@@ -33,7 +33,7 @@ import Testing
     ("vvv", "1 2 a.test", "", "none"),
     ("vvv", "1 2 3 a.test", "", "none"),
     (
-      "vvvvvvv", "1 2 3 4 a.test b.test", "warning\(incomplete)",
+      "vvvvvvv", "1 2 3 4 a.test b.test", "error\(incomplete)",
       "unsafe: 1 2 3 4 a.test b.test 192.0.2.11"
     ),
 
@@ -71,7 +71,7 @@ import Testing
   private static let own: [(lists: [String], findings: String, text: String)] = [
     (["1 2 3", "3 2 1"], "", ""),
     (
-      ["1 2", "1 2 3"], "warning\(incomplete)",
+      ["1 2", "1 2 3"], "error\(incomplete)",
       "2 of 3 etcd members are listed, so the API server cannot"
     ),
     (
@@ -121,7 +121,7 @@ import Testing
   func `without a list of members, the API servers must agree`(other: String, text: String) throws {
     let found = try Checked(lists: ["1 2 3", other], etcd: "etcd: external").findings(
       in: .etcdEndpoints)
-    found.expect((text.isEmpty ? "" : "warning[etcd-servers-differ]"), text: text)
+    found.expect((text.isEmpty ? "" : "error[etcd-servers-differ]"), text: text)
   }
 
   /// kubeadm lists only the local member, which fails together with its API server.
@@ -185,8 +185,8 @@ import Testing
   @Test(arguments: [
     (["1", "2"], stacked, ""), (["localhost", "1 2"], stacked, ""),
     (["localhost", "1 2"], "etcd: unknown", ""),
-    (["1 9", "1 2"], stacked, "warning[etcd-servers-differ]"),
-    (["localhost 2 3", "1 2"], "etcd: unknown", "warning[etcd-servers-differ]"),
+    (["1 9", "1 2"], stacked, "error[etcd-servers-differ]"),
+    (["localhost 2 3", "1 2"], "etcd: unknown", "error[etcd-servers-differ]"),
     (["1 2", "1 2:2380"], stacked, ""),
     (["1 2 a.test", "1 2 3"], ("vvv" as Members).spec(), ""),
   ])
@@ -210,7 +210,7 @@ import Testing
     members: String, list: String, text: String
   ) throws {
     try Checked(lists: [list], etcd: "etcd: {topology: external, \(members)}")
-      .findings(in: .etcdEndpoints).expect("warning\(Self.incomplete)", text: text)
+      .findings(in: .etcdEndpoints).expect("error\(Self.incomplete)", text: text)
   }
 
   /// An API server runs from a unit, so its list must not get a host that may not exist. An address in a

@@ -17,7 +17,7 @@ import Testing
     (5, "1.33", inconsistent, "writes to events survive different failures"),
     (5, "1.34", inconsistent, "only as fault tolerant as the weaker etcd cluster"),
     (
-      4, "1.34", "warning[etcd-even-member-count] warning[etcd-multi-cluster-members-inconsistent]",
+      4, "1.34", "error[etcd-even-member-count] warning[etcd-multi-cluster-members-inconsistent]",
       "etcd cluster events: 4 members"
     ),
   ])
@@ -113,6 +113,6 @@ import Testing
       overrides: ["topology: external, zones: {a: 2, b: 1}"]
     )
     .findings(of: "two-zone-control-plane").expect(
-      "warning[two-zone-control-plane]", text: "etcd cluster events")
+      "error[two-zone-control-plane]", text: "etcd cluster events")
   }
 }

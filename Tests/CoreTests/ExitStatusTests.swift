@@ -17,7 +17,7 @@ import Testing
 
   /// Each file is named after its worst finding. The fix of `stopped` is safe, and that of `overlap` is not.
   private static let files = [
-    "sound.yaml": spec(), "note.yaml": spec(nodes: 7), "warning.yaml": spec(nodes: 4),
+    "sound.yaml": spec(), "note.yaml": spec(nodes: 7), "warning.yaml": spec(nodes: 9),
     "error.yaml": spec(nodes: 2), "stopped.yaml": spec(lease: "5s"),
     "overlap.yaml": spec(lease: "11s"),
     "broken.yaml": spec() + "requirements: [\n",
@@ -44,7 +44,7 @@ import Testing
     throws
   {
     let directory = try TemporaryDirectory(files: [
-      "shop.yaml": Self.spec(nodes: level == "never" ? 2 : 4),
+      "shop.yaml": Self.spec(nodes: level == "never" ? 2 : 9),
       ".haplan.yaml": "fail-on: \(level)\n",
     ])
     #expect(try directory.haplan("check \(flags) shop.yaml").status == status)
@@ -52,8 +52,8 @@ import Testing
 
   @Test(arguments: [
     ("stopped.yaml", "", true, 0), ("error.yaml", "", false, 1),
-    ("overlap.yaml", "--fail-on warning", false, 1),
-    ("overlap.yaml", "--fail-on warning --unsafe-fixes", true, 0),
+    ("overlap.yaml", "", false, 1),
+    ("overlap.yaml", "--unsafe-fixes", true, 0),
   ])
   func `after --fix, the status is that of the remaining findings`(
     file: String, flags: String, isEdited: Bool, status: Int32
@@ -87,7 +87,7 @@ import Testing
   func `the innermost scanned directory sets the level`(paths: String, status: Int32) throws {
     let directory = try TemporaryDirectory(files: [
       ".haplan.yaml": "fail-on: warning\n", "team/.haplan.yaml": "fail-on: error\n",
-      "team/dev/.haplan.yaml": "exclude: [old/]\n", "team/dev/shop.yaml": Self.spec(nodes: 4),
+      "team/dev/.haplan.yaml": "exclude: [old/]\n", "team/dev/shop.yaml": Self.spec(nodes: 9),
     ])
     #expect(try directory.haplan("check \(paths)").status == status)
   }

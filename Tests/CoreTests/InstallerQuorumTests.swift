@@ -6,10 +6,10 @@ import Testing
 @Suite struct InstallerQuorumTests {
   /// With fencing, a two-node OpenShift cluster continues on one node.
   @Test(arguments: [
-    ("replicas: 1", "warning[etcd-single-member]"), ("replicas: 2", "error[etcd-two-members]"),
+    ("replicas: 1", "error[etcd-single-member]"), ("replicas: 2", "error[etcd-two-members]"),
     ("replicas: 2, fencing: {credentials: []}", ""),
     ("replicas: 4", "note[etcd-even-member-count]"),
-    ("replicas: 6", "warning[etcd-even-member-count]"),
+    ("replicas: 6", "error[etcd-even-member-count]"),
   ])
   func `OpenShift supports four members, and two with fencing`(pool: String, findings: String)
     throws

@@ -6,7 +6,6 @@ import Testing
 /// joins on port 6443. RKE2 always runs etcd, and accepts them on port 9345.
 @Suite struct JoiningTests {
   private static let rule = "servers-join-nobody"
-  private static let warning = "warning[\(rule)]"
   private static let error = "error[\(rule)]"
   private static let starts = "cluster-init: true"
   private static let joins = "server: https://10.7.1.1:6443"
@@ -42,7 +41,7 @@ import Testing
     ),
   ])
   func `exactly one k3s server starts the cluster`(configs: [String], text: String) throws {
-    try check(configs).findings(of: Self.rule).expect(text.isEmpty ? "" : Self.warning, text: text)
+    try check(configs).findings(of: Self.rule).expect(text.isEmpty ? "" : Self.error, text: text)
   }
 
   @Test func `of several servers without etcd, only one may get cluster-init`() throws {
@@ -82,7 +81,7 @@ import Testing
     let agent =
       "curl -sfL https://get.\(tool).io | INSTALL_\(tool.uppercased())_TYPE=agent \(tool.uppercased())_URL=https://10.7.1.1:\(port) sh -\n"
     try check([Self.starts], tool: tool, beside: ["agent.sh": agent])
-      .findings(of: Self.rule).expect(text.isEmpty ? "" : Self.warning, text: text)
+      .findings(of: Self.rule).expect(text.isEmpty ? "" : Self.error, text: text)
   }
 
   @Test(arguments: [
@@ -101,13 +100,13 @@ import Testing
     throws
   {
     try check(["", Self.joins], beside: dump).findings(of: Self.rule)
-      .expect(Self.warning, text: "m1 has no `server` setting")
+      .expect(Self.error, text: "m1 has no `server` setting")
   }
 
   @Test(arguments: [(1, ""), (2, "SQLite cannot be shared between machines")])
   func `SQLite serves only one server`(count: Int, text: String) throws {
     try Checked("datastore: SQLite", "controlPlane: {count: \(count)}").findings(of: Self.rule)
-      .expect(text.isEmpty ? "" : Self.warning, text: text)
+      .expect(text.isEmpty ? "" : Self.error, text: text)
   }
 
   /// A member ignores its list once it has data, as a member list shows.
@@ -122,7 +121,7 @@ import Testing
     var files = Unit.etcdFiles(changing: [1: Unit.list(1), 2: Unit.list(2)], machines: machines)
     files["members.txt"] = running?.memberList
     try Checked(files: files).findings(of: Self.rule)
-      .expect(text.isEmpty ? "" : Self.warning, text: text)
+      .expect(text.isEmpty ? "" : Self.error, text: text)
   }
 
   private static let noServiceLB = "disable: [servicelb]"

@@ -9,7 +9,7 @@ import Testing
   private static let leaseTooShort = "error[leader-elect-lease-not-greater-than-renew]"
   private static let renewTooShort = "error[leader-elect-renew-not-greater-than-jittered-retry]"
   private static let nonpositive = "error[leader-elect-nonpositive]"
-  private static let overlap = "warning[leader-elect-overlap-possible]"
+  private static let overlap = "error[leader-elect-overlap-possible]"
   private static let noMargin = "note[leader-elect-overlap-possible]"
   private static let fraction = "warning[leader-elect-fractional-lease]"
   private static let fewAttempts = "warning[leader-elect-too-few-renew-attempts]"
@@ -92,7 +92,7 @@ import Testing
     (["-", "resource-namespace=other"], "error[leader-elect-identity-split]", "other on m2"),
     (["resource-name=other", "resource-name=other"], "", ""),
     (["resource-name=kube-scheduler", "-", "-"], "", ""),
-    (["-", "30s", "-"], "warning[leader-elect-durations-differ]", "30s on m2 but 15s on m1"),
+    (["-", "30s", "-"], "error[leader-elect-durations-differ]", "30s on m2 but 15s on m1"),
     (["15000ms", "-", "15s"], "", ""),
     (["0s", "-", "-"], nonpositive, ""),
     (["5s", "-", "-"], leaseTooShort, "kube-scheduler on m1"),
@@ -160,7 +160,7 @@ import Testing
     ("", 2, "note[leader-elect-disabled]"),
     ("requirements: {survive: [1 node]}", 1, "note[leader-elect-disabled]"),
     // More nodes may exist, and haplan cannot tell whether they run the scheduler.
-    ("partial: [nodes]", 3, ""),
+    ("partial: [nodes]", 3, "warning[leader-elect-disabled]"),
   ])
   func `a single replica needs a standby if the cluster is meant to have one`(
     header: String, members: Int, findings: String

@@ -42,26 +42,26 @@ import Testing
     ),
     ("vv", "error[etcd-two-members]", "quorum is 2 of 2"),
     ("vvv", "", ""),
-    ("vvvv", "warning[etcd-even-member-count]", "4 members tolerate only 1 failure, the same as 3"),
+    ("vvvv", "error[etcd-even-member-count]", "4 members tolerate only 1 failure, the same as 3"),
     (
-      "vvvv", "warning[etcd-even-member-count]",
+      "vvvv", "error[etcd-even-member-count]",
       "run 5 members to tolerate 2 failures, or scale down to 3"
     ),
     ("vvvvv", "", ""),
-    ("vvvvvv", "warning[etcd-even-member-count]", "quorum is 4 of 6; 7 members would tolerate 3"),
+    ("vvvvvv", "error[etcd-even-member-count]", "quorum is 4 of 6; 7 members would tolerate 3"),
     ("vvvvvvv", "note[etcd-too-many-members]", "7 members tolerate 3 failures"),
-    ("vvvvvvvv", "warning[etcd-even-member-count] warning[etcd-too-many-members]", "5 of 8"),
+    ("vvvvvvvv", "error[etcd-even-member-count] warning[etcd-too-many-members]", "5 of 8"),
     ("vvvvvvvvv", "warning[etcd-too-many-members]", "exceed the recommended maximum of 7"),
 
     // A learner is reported if its promotion would add tolerance, or if only one member votes.
     ("vl", "error[etcd-single-member] warning[etcd-learner-counted]", "e2 is still a learner"),
     ("vvl", "error[etcd-learner-counted]", "only 2 of 3 members vote"),
     ("vvvl", "", ""),
-    ("vvvvl", "warning[etcd-learner-counted]", "tolerates 1 failure instead of 2"),
+    ("vvvvl", "error[etcd-learner-counted]", "tolerates 1 failure instead of 2"),
     ("vvvvvl", "", ""),
 
     // etcd allows one learner by default.
-    ("vvvll", "warning[etcd-learner-counted] warning[etcd-learner-counted]", "the limit of 1"),
+    ("vvvll", "error[etcd-learner-counted] warning[etcd-learner-counted]", "the limit of 1"),
   ]
 
   @Test(arguments: counts)
@@ -73,10 +73,10 @@ import Testing
   }
 
   @Test(arguments: [
-    (1, Profile.lab, "note"), (1, .standard, "warning"), (1, .prod, "error"),
+    (1, Profile.lab, "note"), (1, .standard, "error"), (1, .prod, "error"),
     (2, .standard, "error"),
   ])
-  func `a single member is an error if several API servers share it`(
+  func `a single member is an error outside a lab`(
     servers: Int, profile: Profile, severity: String
   ) throws {
     let checked = try Checked(
@@ -97,9 +97,9 @@ import Testing
     ("vvv", "", ""),
     ("vvu", "error[etcd-stale-member]", "quorum needs 2 of the 3 members, and only 2 can be"),
     ("vvvu", "error[etcd-stale-member]", "was added but never started, and still counts toward"),
-    ("vvvvu", "warning[etcd-stale-member]", "quorum needs 3 of the 5 members, and only 4 can be"),
-    ("vvvvu", "warning[etcd-stale-member]", "start the member, or remove it with `etcdctl member"),
-    ("vvvvu", "warning[etcd-stale-member]", "an etcd member (a5a5a5a5a5a5a5a5) was added"),
+    ("vvvvu", "error[etcd-stale-member]", "quorum needs 3 of the 5 members, and only 4 can be"),
+    ("vvvvu", "error[etcd-stale-member]", "start the member, or remove it with `etcdctl member"),
+    ("vvvvu", "error[etcd-stale-member]", "an etcd member (a5a5a5a5a5a5a5a5) was added"),
     (
       "vvvw", "warning[etcd-stale-member]",
       "an etcd learner (a4a4a4a4a4a4a4a4) was added but never started, and blocks new learners"
@@ -107,7 +107,7 @@ import Testing
   ]
 
   @Test(arguments: stale)
-  func `a member that never started is an error if the others tolerate no failure`(
+  func `a member that never started is an error unless it is a learner`(
     members: Members, findings: String, text: String
   ) throws {
     let found = try Checked(files: ["members.txt": members.memberList]).findings(in: .quorum)
@@ -205,9 +205,9 @@ import Testing
   }
 
   /// An installer defaults to one machine, but a spec states the team's intent.
-  @Test func `outside a spec, a single member is a warning even in production`() throws {
+  @Test func `a single member of a running cluster is an error in production`() throws {
     try Checked(files: ["members.txt": ("v" as Members).memberList], profile: .prod)
-      .findings(in: .quorum).expect("warning[etcd-single-member]")
+      .findings(in: .quorum).expect("error[etcd-single-member]")
   }
 
   /// k0s lists its members without IDs.

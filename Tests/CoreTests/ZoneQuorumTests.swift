@@ -34,7 +34,7 @@ import Testing
     members: Members, zones: String, rule: String?, text: String
   ) throws {
     let found = zoneFindings(in: try Checked(Self.nodes, members.spec(zones: zones)))
-    found.expect(rule.map { "warning[\($0)]" } ?? "", text: text)
+    found.expect(rule.map { "error[\($0)]" } ?? "", text: text)
   }
 
   @Test(arguments: [("aaabb", ["a"]), ("aabb", ["a", "b"]), ("abbbc", ["b"]), ("aabc", ["a"])])
@@ -46,18 +46,14 @@ import Testing
 
   @Test(
     arguments: ["aaabb", "aaabc"],
-    [
-      ("survive: [1 zone]", Severity.error), ("survive: [1 node]", .warning),
-      ("duringMaintenance: {zone: 1}", .error), ("duringMaintenance: {zone: 0}", .warning),
-      ("", .warning),
-    ])
-  func `in production, a required zone is an error`(
-    zones: String, row: (requirement: String, severity: Severity)
+    ["survive: [1 zone]", "survive: [1 node]", "duringMaintenance: {zone: 0}", ""])
+  func `a zone that loses quorum is an error, whatever is required`(
+    zones: String, requirement: String
   ) throws {
     let checked = try Checked(
       Self.nodes, ("vvvvv" as Members).spec(zones: zones),
-      row.requirement.isEmpty ? "" : "requirements: {\(row.requirement)}", profile: .prod)
-    #expect(zoneFindings(in: checked).map(\.severity) == [row.severity])
+      requirement.isEmpty ? "" : "requirements: {\(requirement)}")
+    #expect(zoneFindings(in: checked).map(\.severity) == [.error])
   }
 
   /// A member on two power feeds survives the loss of either.
@@ -72,6 +68,6 @@ import Testing
     let checked = try Checked(
       Self.nodes, "etcd: {topology: external, members: [\(members.joined(separator: ", "))]}")
     zoneFindings(in: checked)
-      .expect(text.isEmpty ? "" : "warning[two-zone-control-plane]", text: text)
+      .expect(text.isEmpty ? "" : "error[two-zone-control-plane]", text: text)
   }
 }

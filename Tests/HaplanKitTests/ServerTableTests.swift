@@ -115,7 +115,7 @@ import Testing
     let rows = ["active", "In use", "offline"].enumerated().map { "m\($0),master+etcd,\($1)\n" }
     let reading = try Self.read("Name,Role,Device Status\n" + rows.joined())
     #expect(reading.clusters.first?.etcd.members.count == 3)
-    #expect(Self.findings(reading) == ["warning[component-down]"])
+    #expect(Self.findings(reading) == ["error[component-down]"])
   }
 
   @Test func `a load balancer that is down does not count`() throws {

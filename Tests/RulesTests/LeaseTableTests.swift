@@ -63,7 +63,7 @@ struct LeaseTableTests {
 
   @Test func `errors match the timings that client-go rejects`() {
     for triple in Self.many.sampled {
-      let errors = Self.findings(triple).errors
+      let errors = Self.findings(triple).startupErrors
       #expect(errors.isEmpty == (triple.isAccepted && triple.isStored), "\(triple): \(errors)")
       #expect(errors.count <= 2, "\(triple): one cause, one finding")
     }
@@ -89,9 +89,16 @@ struct LeaseTableTests {
       for case .setFlag(_, let name, let value) in safe.flatMap(\.changes) { flags[name] = value }
       var maker = ClusterMaker(nodes: 3)
       for (name, value) in flags { maker.add(.scheduler, [name: value]) }
-      #expect(Verdicts(maker.view()).errors.isEmpty, "\(triple) as \(flags)")
+      #expect(Verdicts(maker.view()).startupErrors.isEmpty, "\(triple) as \(flags)")
       count += 1
     }
     Sample.expectCases(count, atLeast: 1)
+  }
+}
+
+extension Verdicts {
+  /// client-go accepts timings that allow two leaders.
+  fileprivate var startupErrors: [String] {
+    errors.filter { $0 != "leader-elect-overlap-possible" }
   }
 }

@@ -30,7 +30,7 @@ struct RuleEngineTests {
     for machine in ["m1", "m2"] {
       own.add(.scheduler, machine: machine, ["leader-elect-lease-duration": "8s"])
     }
-    let each = Verdicts(own.view()).findings.filter { $0.severity == .error }.map(\.message)
+    let each = Verdicts(own.view()).findings.filter(\.stopsComponent).map(\.message)
     #expect(each.map { $0.prefix(20) } == ["kube-scheduler on m1", "kube-scheduler on m2"])
   }
 
@@ -95,8 +95,8 @@ struct RuleEngineTests {
     #expect(changes == [3, 1])
   }
 
-  @Test func `the node count selects the profile`() {
-    #expect(ClusterMaker(nodes: 1).view().cluster.profile == .lab)
+  @Test func `the node count of a spec does not select the profile`() {
+    #expect(ClusterMaker(nodes: 1).view().cluster.profile == .standard)
     #expect(ClusterMaker(nodes: 3).view().cluster.profile == .standard)
   }
 }

@@ -46,7 +46,7 @@ import Testing
     let even = try findings(openShift(4)).filter { $0.rule == "etcd-even-member-count" }
     #expect(even.map(\.severity) == [.note])
     let six = try findings(openShift(6)).filter { $0.rule == "etcd-even-member-count" }
-    #expect(six.map(\.severity) == [.warning])
+    #expect(six.map(\.severity) == [.error])
   }
 
   @Test func `kind's single load balancer is not an error`() throws {

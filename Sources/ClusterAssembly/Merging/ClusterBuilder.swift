@@ -79,6 +79,8 @@ struct ClusterBuilder {
   mutating func statedFacts() -> StatedFacts {
     var facts = StatedFacts()
     facts.profile = resolveValue("profile", { $0.part.stated.profile }) { $0?.rawValue ?? "auto" }
+    facts.environment = strongest { $0.part.stated.environment }
+    facts.joined = strongest { $0.part.stated.joined }
     facts.workers = strongest { $0.part.stated.workers }
     facts.provisionedNodes = documents.compactMap(\.provisionedCount).min()
     facts.managedProvider = strongest { $0.part.stated.managedProvider }

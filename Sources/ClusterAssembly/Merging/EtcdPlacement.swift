@@ -14,8 +14,7 @@ extension [Document] {
       part.topology = Located(.stacked, reason.span)
       part.memberList = .onEachNode
       if reason.value != .noEtcdRole, reason.value != .stackedEtcd { part.etcdAnchor = reason.span }
-      part.stated.assumesStackedEtcd = [.noEtcdRole, .noEtcdKey, .noEtcdGroup].contains(
-        reason.value)
+      part.stated.assumesStackedEtcd = [.noEtcdRole, .noEtcdGroup].contains(reason.value)
       // For a declared cluster, the summary states the assumption only beside a claim of survival.
       if reason.value == .stackedEtcd {
         part.stated.declaration?.assumesStackedEtcd = true
@@ -86,9 +85,7 @@ extension Document {
   }
 
   /// Whether `.haplan.yaml` gives or confirms the nodes of the document's cluster.
-  fileprivate var declaresNodes: Bool {
-    part.stated.declaration.map { $0.machines != nil || $0.namesGroup || $0.confirmsCount } ?? false
-  }
+  fileprivate var declaresNodes: Bool { part.stated.declaration?.coversNodes == true }
 }
 
 extension ClusterBuilder {

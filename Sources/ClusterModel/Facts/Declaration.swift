@@ -23,6 +23,9 @@ public struct Declaration: Sendable {
 
   public init(name: Located<String>) { self.name = name }
 
+  /// Whether the entry gives or confirms the control-plane nodes.
+  public var coversNodes: Bool { machines != nil || namesGroup || confirmsCount }
+
   /// Whether the entry lists or confirms the load balancers.
   public var coversBalancers: Bool { balancers != nil || confirmedBalancers != nil }
 }

@@ -9,6 +9,8 @@ public struct StatedFacts: Sendable {
   public var profile: Located<Profile?>?
   /// The profile that `--profile` or `.haplan.yaml` selects in place of `profile`.
   public var selectedProfile: Profile?
+  /// The environment that a spec or a description names, such as `dev`.
+  @Boxed public var environment: Located<String>?
   /// The number of worker nodes.
   public var workers: Located<Int>?
   /// The number of control-plane machines that Terraform creates, if other files describe the cluster.
@@ -46,7 +48,7 @@ public struct StatedFacts: Sendable {
   public var machineDocuments: [MachineDocument] = []
   /// The file of a hand-maintained table of machines, if the input has one.
   public var serverTable: FileID?
-  /// Whether a table, an inventory or a spec does not say where etcd runs, so that it is assumed to be stacked.
+  /// Whether a table or an inventory does not say where etcd runs, so that it is guessed to be stacked.
   public var assumesStackedEtcd = false
   /// Whether a spec or a description says that etcd is external.
   public var specStatesExternalEtcd = false
@@ -90,7 +92,7 @@ public struct StatedFacts: Sendable {
   public var guesses: [Located<Assumption>] = []
   /// The unsuppressed findings that may invalidate the verdict. Only clusters with requirements set this.
   public var doubts: [FindingDoubt] = []
-  /// The existing server that the machine joined. Only fragments set this.
+  /// The existing server that the machine joined. In a cluster, that of any machine.
   @Boxed public var joined: Located<String>?
   /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server
   /// can join.

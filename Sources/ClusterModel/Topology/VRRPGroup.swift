@@ -96,6 +96,15 @@ extension Cluster {
     }
   }
 
+  /// Whether a VIP moves after a failed check only if the priorities allow it, and one of them is unknown.
+  public var hasUnknownVRRPPriority: Bool {
+    let holds = balancers.compactMap(vrrpHold)
+    return holds.contains { hold in
+      hold.losesPriority && hold.onProxyFailure != .givesUp
+        && holds.contains { $0.address == hold.address && $0.priority == nil }
+    }
+  }
+
   /// Returns whether `--ssh` saw a load balancer's VIP on its machine.
   public func isSeenWithVIP(_ balancer: LoadBalancer) -> Bool {
     guard let vip = balancer.vip else { return false }
@@ -134,12 +143,15 @@ public struct VRRPHold: Sendable {
   /// Whether the machine takes the VIP from a lower-priority peer.
   public let preempts: Bool
   public let onProxyFailure: Loss
+  /// Whether a failed check lowers the priority, so that the priorities decide whether the VIP moves.
+  let losesPriority: Bool
 
   init(_ address: String, _ instance: VRRPInstance) {
     self.address = address
     priority = instance.healthyPriority.value
     preempts = instance.preempts
     let weights = instance.bypassingScript == nil ? instance.scripts.map(\.weight.value) : []
+    losesPriority = weights.contains { $0 != nil && $0 != 0 }
     if instance.isIncomplete || instance.tracksNonScripts || weights.contains(where: { $0 == nil })
     {
       onProxyFailure = .givesUp
@@ -155,10 +167,11 @@ public struct VRRPHold: Sendable {
   }
 
   /// Returns whether `other` holds the VIP while this machine is up but its proxy is down, either
-  /// because it already did or because it preempts.
+  /// because it already did or because it preempts. An unknown priority proves no outage, unless no
+  /// check changes it.
   public func yields(to other: VRRPHold) -> Bool {
     guard case .keeps(let left) = onProxyFailure else { return true }
-    guard let left, let priority, let rival = other.priority else { return false }
+    guard let left, let priority, let rival = other.priority else { return losesPriority }
     return rival > priority || (other.preempts && rival > left)
   }
 

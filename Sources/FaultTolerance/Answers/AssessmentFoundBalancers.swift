@@ -63,9 +63,9 @@ extension Assessment {
   }
 
   /// Whether the crash of one proxy cuts clients off, unless there is a load balancer that was not found.
-  /// A crash that `check` reports only as a note does not count.
+  /// A crash that `check` does not report as a fault does not count.
   package var mayStrandVIP: Bool {
-    hasOpenListOfBalancers && foundBalancerTolerance == 0 && rules?.onlyNotesCrash(self) != true
+    hasOpenListOfBalancers && foundBalancerTolerance == 0 && rules?.toleratesCrash(self) != true
   }
 
   /// Returns whether two versions of a cluster both have a list of load balancers that may be

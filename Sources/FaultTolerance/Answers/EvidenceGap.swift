@@ -208,6 +208,16 @@ extension EvidenceGap {
 }
 
 extension Cluster {
+  /// Whether the control-plane nodes are a guess that no other file confirms.
+  package var hasGuessedNodes: Bool {
+    if !stated.rivals.isEmpty { return true }
+    if let source = stated.countSource, EvidenceGap(source, in: self) != nil { return true }
+    return stated.declaration?.coversNodes != true
+      && stated.guesses.contains {
+        if case .installedOnGroups(_, areNamed: false) = $0.value { true } else { false }
+      }
+  }
+
   /// Whether a spec or `.haplan.yaml` lists the load balancers.
   fileprivate var listsBalancers: Bool {
     let isListedInSpec = formats.contains(.haplan) && stated.balancersStatedAt != nil

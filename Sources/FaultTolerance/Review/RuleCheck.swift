@@ -5,19 +5,19 @@ internal import Synchronization
 package struct RuleCheck: Sendable {
   /// The rule of each error that `check` reports for the cluster. `check` itself leaves this empty.
   package var errors: [String] = []
-  /// Returns the rule of each error that `check` would report for a cluster.
-  let run: @Sendable (Assessment) -> [String]
+  /// Returns the rule of each error of a changed cluster that would rule out the change.
+  let run: @Sendable (_ changed: Assessment, _ original: Assessment) -> [String]
 
   /// Returns whether the evidence for a cluster's outage is enough for `check` to fail.
   package let provesOutage: @Sendable (Assessment) -> Bool
-  /// Returns whether `check` reports a VIP that stays after a process crash, but only as a note.
-  package var onlyNotesCrash: @Sendable (Assessment) -> Bool = { _ in false }
+  /// Returns whether `check` reports a VIP that stays after a process crash, but not as a fault.
+  package var toleratesCrash: @Sendable (Assessment) -> Bool = { _ in false }
   package let usedNames: UsedNames?
 
   package init(
     usedNames: UsedNames? = nil,
     provesOutage: @escaping @Sendable (Assessment) -> Bool = { _ in true },
-    run: @escaping @Sendable (Assessment) -> [String]
+    run: @escaping @Sendable (_ changed: Assessment, _ original: Assessment) -> [String]
   ) {
     self.usedNames = usedNames
     self.provesOutage = provesOutage
@@ -51,16 +51,17 @@ package struct ChangeVerifier: Sendable {
   package func evaluate(_ changed: Cluster, isFixed: (Assessment) -> Bool) -> Result {
     let after = Assessment(changed, rules: rules)
     guard isFixed(after) else { return .faultRemains }
-    let errors = Self.errors(of: after)
+    let unchanged = Assessment(cluster, rules: rules)
+    let errors = errors(of: after, since: unchanged)
     if errors.isEmpty { return .verified }
     let before =
-      original.counts.withLock { $0 } ?? Self.errors(of: Assessment(cluster, rules: rules))
+      original.counts.withLock { $0 } ?? self.errors(of: unchanged, since: unchanged)
     original.counts.withLock { $0 = before }
     let new = errors.filter { $1 > before[$0] ?? 0 }.keys
     return new.isEmpty ? .verified : .causesErrors(new.sorted())
   }
 
-  private static func errors(of assessment: Assessment) -> [String: Int] {
-    Dictionary((assessment.rules?.run(assessment) ?? []).map { ($0, 1) }, uniquingKeysWith: +)
+  private func errors(of changed: Assessment, since unchanged: Assessment) -> [String: Int] {
+    Dictionary((rules?.run(changed, unchanged) ?? []).map { ($0, 1) }, uniquingKeysWith: +)
   }
 }

@@ -34,7 +34,7 @@ extension Assessment {
     let isProven =
       !isDomainToleranceOpen && machines.proven != nil && !cluster.hasMissingFact(on: .repeatedFlag)
       && unplacedDependencies.isEmpty && cluster.unevaluated.isEmpty
-      && cluster.backendDoubts.isEmpty
+      && cluster.backendDoubts.isEmpty && !cluster.hasUnknownVRRPPriority
     return isProven ? .sound : .open
   }
 

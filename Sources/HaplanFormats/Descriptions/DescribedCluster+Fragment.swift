@@ -34,6 +34,7 @@ extension DescribedCluster {
     // description.
     part.stated.lacksHeader = description.isPlainSpec && spec["name"] != nil
     part.stated.isDescription = !part.stated.lacksHeader
+    part.stated.environment = description.environment
     part.stated.workers = part.stated.workers ?? description.workers
     part.stated.marks += spec.marks.uniqued
     if let conflictingComponentMark { part.stated.marks.append(conflictingComponentMark) }

@@ -18,6 +18,8 @@ package struct Description {
   var names: [Located<String>] = []
   /// The cell that names this cluster, if the list has several.
   var clusterName: Located<String>?
+  /// The cluster's key in a collection such as `environments`.
+  var environmentKey: Located<String>?
   var versions: [Located<String>] = []
   var endpoints: [Located<String>] = []
   package var topologies: [Located<EtcdCluster.Topology>] = []

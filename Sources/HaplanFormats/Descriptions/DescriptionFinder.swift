@@ -172,7 +172,11 @@ package struct DescriptionFinder {
     inherited.entries += collections.flatMap { list in
       list.value.children.filter { $0.kind != .mapping }.map { (list.key, $0) }
     }
-    return read(candidates, inheriting: inherited)
+    var clusters = read(candidates, inheriting: inherited)
+    if collections.allSatisfy({ ["environments", "envs"].contains($0.key.text.inLowercase) }) {
+      for index in clusters.indices { clusters[index].environmentKey = clusters[index].names.first }
+    }
+    return clusters
   }
 
   /// Reads the clusters that are under their own names, or returns `nil` if there are none.

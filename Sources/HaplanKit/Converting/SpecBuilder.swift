@@ -2,6 +2,7 @@ package import ClusterModel
 internal import FaultTolerance
 internal import FormatSupport
 internal import HaplanFormats
+internal import Rules
 package import Syntax
 
 /// Builds the `Cluster` spec of a cluster from the model alone, for `convert`, `improve` and `plan`.
@@ -105,8 +106,13 @@ package struct SpecBuilder {
     return lacksServer || statesLocalPath ? .local : nil
   }
 
-  /// The profile that the input's format implies, and that a spec has to state.
-  private var impliedProfile: Profile? { cluster.formats.contains(.kind) ? .lab : nil }
+  /// The profile that the input implies, and that a spec has to state.
+  private var impliedProfile: Profile? {
+    switch ProfileChoice.labReason(for: cluster) {
+    case .kind, .environment, .singleNode: .lab
+    case .noSecondNode, nil: nil
+    }
+  }
 
   /// The failure-domain types to declare. A declared order says that the types nest, and makes the first
   /// one the main type unless there are zones.

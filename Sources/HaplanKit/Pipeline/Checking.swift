@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import Discovery
+internal import FaultTolerance
 package import Reporting
 package import Rules
 internal import Settings
@@ -68,6 +69,7 @@ package enum Checking {
     report.unprovenCount = tally.unprovenCount + hiddenPolicies.findings.count
     report.deselectedCount = tally.deselectedCount
     report.limitedScopes = tally.limitedScopes
+    report.changesRules = settings.changesRules
     report.unchecked = reading.unchecked + unattachedTemplates.map { ($0.path, $0.reason) }
 
     if let baseline = options.baseline {
@@ -219,6 +221,9 @@ package enum Checking {
     let hasSuppressions = !review.isEmpty
     guard hasSuppressions else { return [] }
     findings = review.filter(findings, of: reading.models.map(\.identity))
+    findings = review.filterAcceptedOutages(findings) { name in
+      reading.models.first { $0.name == name }.map { Assessment($0) }
+    }
 
     func severity(of rule: RuleMetadata, in file: FileID) -> Severity? {
       guard let profile = profiles[file] else { return nil }

@@ -10,13 +10,12 @@ struct ClusterChecker: Sendable {
   /// The rules that may report a finding in this run.
   let rules: [any Rule.Type]
   /// The rules for a cluster whose components all start. Most do, so the list is built only once. If
-  /// every input is a template, it has only the rules on requirements.
+  /// every input is a template, it has only the rules on requirements and single points of failure.
   private let rulesAfterStartup: [any Rule.Type]
   private let reading: Reading
   private let settings: RuleSettings
   private let examples: Set<FileID>
   private let includesSummaries: Bool
-  private let needsOnlyErrors: Bool
   /// Verifies advice by running the rules on the changed cluster; `nil` if no advice is needed.
   private let adviceCheck: RuleCheck?
   private let editors = ClusterEditors()
@@ -24,9 +23,9 @@ struct ClusterChecker: Sendable {
   init(_ reading: Reading, settings: RuleSettings, detail: Checking.Detail) {
     self.reading = reading
     self.settings = settings
-    examples = reading.examples
+    // No cluster is known to run from an unrendered template.
+    examples = reading.isUnrendered ? Set(reading.files.map(\.id)) : reading.examples
     includesSummaries = detail == .complete
-    needsOnlyErrors = detail == .errors && !settings.raisesToError
     adviceCheck = detail == .complete ? reading.ruleCheck(settings) : nil
 
     let catalog = detail == .errors ? settings.rulesBehindErrors : Catalog.rules
@@ -35,8 +34,10 @@ struct ClusterChecker: Sendable {
     rules = canSkipDisabledRules ? catalog.filter { settings.isEnabled($0.about) } : catalog
 
     if reading.isUnrendered {
-      // Every input is a template. Those are not linted, but their verdict must meet the requirements.
-      rulesAfterStartup = rules.filter { $0.about.category == .requirements }
+      // Every input is a template. Those are not linted, but their verdict gets its findings.
+      rulesAfterStartup = rules.filter {
+        $0.about.category == .requirements || $0.about.reportsSinglePoints
+      }
     } else {
       rulesAfterStartup = rules.without(StartupFailures.rules)
     }
@@ -91,7 +92,6 @@ struct ClusterChecker: Sendable {
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
       namedFiles: reading.namedFiles, silentRules: silentRules, offersAdvice: adviceCheck != nil)
     view.examples = examples
-    view.needsOnlyErrors = needsOnlyErrors
 
     var findings = run(remainingRules(after: silentRules), in: view)
     // The incomplete clusters follow the described ones, and get no verdict.

@@ -11,6 +11,12 @@ extension Options {
     SuggestedCommand(words + checkFlags, input: commandInput)
   }
 
+  /// Returns the words of the command that suppresses the findings of these rules, or of all if there is none.
+  package static func wordsToIgnore(_ rules: [String]) -> [String] {
+    let selection = rules.isEmpty ? [] : ["--select", rules.joined(separator: ",")]
+    return ["check", "--add-ignore"] + selection + ["--reason", "YOUR REASON"]
+  }
+
   /// Returns a `table` or `report` command that has the requirements and the failure rates of this run.
   package func reviewCommand(_ words: [String]) -> SuggestedCommand {
     let assumptions = failureRates.map { type, rate in "\(type)=\(rate.unavailability)" }

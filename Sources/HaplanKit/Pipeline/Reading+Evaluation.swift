@@ -37,7 +37,7 @@ extension Reading {
 
   /// Returns the callbacks through which an `Assessment` runs the rules, which its module cannot import.
   ///
-  /// `run` and `onlyNotesCrash` predict what `check` reports, for example after a proposed change, so
+  /// `run` and `toleratesCrash` predict what `check` reports, for example after a proposed change, so
   /// they use this run's rule selection and severities. `provesOutage` rates the evidence that a cluster
   /// is down. Ignoring a rule does not weaken that evidence, so it runs all rules at default severity.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
@@ -56,35 +56,33 @@ extension Reading {
         // An example gets at most a warning, and so proves no outage.
         view.examples = examples
         // An input problem fails the run by itself.
-        return hasProblems || Self.hasErrorAtDefaultSeverity(view)
+        return hasProblems || Self.hasErrorForOutage(view)
       },
-      run: { assessment in rulesOfErrors(in: assessment, settings: settings) })
-    check.onlyNotesCrash = { assessment in reportsCrashAsNote(in: assessment, settings: settings) }
+      run: { rulesOfErrors(in: $0, since: $1, settings: settings) })
+    check.toleratesCrash = { assessment in toleratesCrash(in: assessment, settings: settings) }
     return check
   }
 
-  private static func hasErrorAtDefaultSeverity(_ view: ClusterView) -> Bool {
-    RuleEngine.findings(in: view, edits: { _ in [] }).contains { $0.severity == .error }
+  private static func hasErrorForOutage(_ view: ClusterView) -> Bool {
+    RuleEngine.findings(in: view, edits: { _ in [] }).contains(where: \.accountsForOutage)
   }
 
-  /// Returns the name of the rule behind each error that `check` would report for a cluster.
-  private func rulesOfErrors(in assessment: Assessment, settings: RuleSettings) -> [String] {
+  /// Returns the rule of each error that `check` would report after a change, and that rules it out.
+  private func rulesOfErrors(
+    in assessment: Assessment, since original: Assessment, settings: RuleSettings
+  ) -> [String] {
     let view = makeView(of: assessment, settings: settings)
-    // Warnings can be skipped, unless a setting turns some of them into errors.
-    view.needsOnlyErrors = !settings.raisesToError
-
     let findings = RuleEngine.findings(
       in: view, rules: settings.rulesBehindErrors, loudness: settings.severity, edits: { _ in [] })
-    return findings.filter { $0.severity == .error }.map(\.rule)
+    return findings.filter { $0.rulesOutChange(to: original) }.map(\.rule)
   }
 
-  /// Returns whether `check` reports a VIP that stays after a process crash, but only as a note.
-  private func reportsCrashAsNote(in assessment: Assessment, settings: RuleSettings) -> Bool {
+  /// Returns whether `check` reports a VIP that stays after a process crash, but not as a fault.
+  private func toleratesCrash(in assessment: Assessment, settings: RuleSettings) -> Bool {
     let findings = RuleEngine.findings(
       in: makeView(of: assessment, settings: settings), rules: Catalog.crashRules,
       loudness: settings.severity, edits: { _ in [] })
-    let highestSeverity = findings.map(\.severity).max()
-    return highestSeverity == .note
+    return !findings.isEmpty && findings.allSatisfy { $0.severity < .error && $0.caps.isEmpty }
   }
 
   /// Returns the view of a cluster that the rules check, without any advice.

@@ -61,16 +61,15 @@ package struct ClusterDraft {
       reading.describedClusters.indices.filter {
         newEntry(of: reading.describedClusters[$0]) != nil
       })
-    let whole = text(declaring: all, isStrict: true)
+    let whole = text(declaring: all)
     // The section cannot be tried next to an existing config.
     guard reading.configurations.isEmpty, !isHarmless(whole) else { return whole }
-    let isStrict = isHarmless(text(declaring: [], isStrict: true))
     var declared: Set<Int> = []
     for index in all.sorted().prefix(Self.maxTrials)
-    where isHarmless(text(declaring: declared.union([index]), isStrict: isStrict)) {
+    where isHarmless(text(declaring: declared.union([index]))) {
       declared.insert(index)
     }
-    return text(declaring: declared, isStrict: isStrict)
+    return text(declaring: declared)
   }
 
   /// The parts of a check that the draft must not change.
@@ -110,7 +109,7 @@ package struct ClusterDraft {
       ? nil : cluster.stated.site?.entry
   }
 
-  private func text(declaring declared: Set<Int>, isStrict: Bool) -> String {
+  private func text(declaring declared: Set<Int>) -> String {
     var lines: [String] = []
     for (index, cluster) in reading.describedClusters.enumerated() {
       let entry = entry(name: cluster.name, paths: paths(of: cluster)) + facts(of: cluster)
@@ -129,16 +128,10 @@ package struct ClusterDraft {
         entry(name: PathName.stem(path), paths: [path]) + ["    control-plane-group: GROUP"]
       lines += commentedOut(entry, because: "No known control-plane group. The groups are \(list)")
     }
-    let severities = [
-      "severity:", "  requirement-unproven: error", "  requirement-level-unknown: error",
+    let head = [
+      "# Each entry forms exactly one cluster from its paths. Uncomment a line to confirm a guess,",
+      "# or correct it. Other keys: etcd-group, profile, requirements.", "clusters:",
     ]
-    let head =
-      ["# A requirement that cannot be checked fails the run."]
-      + severities.map { isStrict ? $0 : "# \($0)" } + [
-        "",
-        "# Each entry forms exactly one cluster from its paths. Uncomment a line to confirm a guess,",
-        "# or correct it. Other keys: etcd-group, profile, requirements.", "clusters:",
-      ]
     return (head + lines).joined(separator: "\n") + "\n"
   }
 

@@ -21,7 +21,7 @@ enum EmptyRun {
       || reading.incompleteClusters.contains { $0.stated.requirements != nil }
       || reading.configurations.values.contains(where: \.hasRequirements)
     let about = NoClusterChecked.about
-    let grade = isRequired ? NoClusterChecked.requiredGrade : about.grades[0]
+    let grade = starter != nil && !isRequired ? NoClusterChecked.starterGrade : about.grades[0]
     guard let severity = settings.severity(of: about, in: file, graded: grade.standard) else {
       return nil
     }

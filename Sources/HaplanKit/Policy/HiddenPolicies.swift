@@ -48,7 +48,7 @@ struct HiddenPolicies {
     let span = cluster.controlPlaneStatedAt ?? cluster.anchor
     let about = Catalog.unprovenRequirement
     guard !names.isEmpty,
-      let severity = settings.severity(of: about, in: span.file, graded: .warning)
+      let severity = settings.severity(of: about, in: span.file, graded: about.grades[0].standard)
     else { return }
     let subject = Words.noun("requirement", for: names.count)
     findings.append(

@@ -46,6 +46,12 @@ struct RuleSettings: Sendable {
       }
   }
 
+  /// Whether a flag or a config turns off a rule, or sets its severity.
+  var changesRules: Bool {
+    turnsOffRules || !options.severities.isEmpty
+      || configurations.values.contains { !$0.severities.isEmpty }
+  }
+
   /// The rules that must run to find every error.
   var rulesBehindErrors: [any Rule.Type] {
     raisesToError ? Catalog.rules : Catalog.rulesBehindErrors
@@ -80,19 +86,18 @@ struct RuleSettings: Sendable {
   /// `nil` if the rule is off.
   func severity(of about: RuleMetadata, in file: FileID, graded: Severity?) -> Severity? {
     guard isEnabled(about, in: file) else { return nil }
-    let own = override(of: about, in: file) ?? graded
+    if let own = override(of: about, in: file) { return own }
 
-    // This rule reports some of the unproven requirements, which must not escape their severity.
-    guard about.name == Catalog.uncheckableRequirement.name else { return own }
-    return [own, override(of: Catalog.unprovenRequirement, in: file, byNameOnly: true)]
-      .compactMap(\.self).max()
+    // This rule reports some of the unproven requirements, so it follows their severity.
+    guard about.name == Catalog.uncheckableRequirement.name else { return graded }
+    return override(of: Catalog.unprovenRequirement, in: file) ?? graded
   }
 
-  private func override(of about: RuleMetadata, in file: FileID, byNameOnly: Bool = false)
+  private func override(of about: RuleMetadata, in file: FileID)
     -> Severity?
   {
     func severity(in overrides: [String: Severity]?) -> Severity? {
-      overrides?[about.name] ?? (byNameOnly ? nil : overrides?[about.category.rawValue])
+      overrides?[about.name] ?? overrides?[about.category.rawValue]
     }
     return severity(in: options.severities) ?? severity(in: configurations[file]?.severities)
   }

@@ -42,7 +42,7 @@ package enum PlanArtifacts {
     let strict = Checking.findings(inDrafts: drafts, profile: .prod)
     let files = drafts.map { path, text in
       let own = strict.filter { $0.path == path }.map(\.finding)
-      return (path, PlanSuppressions.comments(on: own, of: plan, isInSpec: path == specPath) + text)
+      return (path, PlanSuppressions.comments(on: own, isInSpec: path == specPath) + text)
     }
     return (
       files,

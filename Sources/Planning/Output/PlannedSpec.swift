@@ -22,7 +22,7 @@ package struct PlannedSpec {
     let accepted =
       plan.isFeasible ? PlanEvaluation(placement, plan.request).findings(in: .prod) : []
     return Array(
-      (PlanSuppressions.comments(on: accepted, of: plan, isInSpec: true) + text(plan)).utf8)
+      (PlanSuppressions.comments(on: accepted, isInSpec: true) + text(plan)).utf8)
   }
 
   /// Returns the spec. With `emitted`, it also lists the generated files and uses their addresses.

@@ -161,12 +161,9 @@ package struct Plan: Sendable {
       remainingFindings.append("\(finding.message) [\(finding.rule)]")
       isUnusable = isUnusable || finding.makesClusterUnusable
       // A component that cannot start leaves no failure to survive, which the search does not model.
-      let stopsComponent =
-        finding.severity == .error
-        && Catalog.rule(named: finding.rule)?.about.stopsComponent == true
       missesOtherRequirement =
         missesOtherRequirement || isUnmet
-        || stopsComponent && !(requirements?.survive ?? []).isEmpty
+        || finding.stopsComponent && !(requirements?.survive ?? []).isEmpty
       hasUnknownRequirement = hasUnknownRequirement || finding.category == .requirements && !isUnmet
     }
   }

@@ -37,6 +37,13 @@ extension CheckEntry {
       // An empty span at the start stands for the whole file, so there is no line to show.
       marks: finding.span.end == 0 && finding.related.isEmpty ? [] : finding.marks,
       causes: finding.causes)
+
+    guard let alternative = finding.alternative else { return }
+    if let remedy = fixes.first?.title {
+      fixes[0].steps = ["\(remedy); or \(alternative)"]
+    } else {
+      help = help.map { "\($0); or \(alternative)" }
+    }
   }
 }
 

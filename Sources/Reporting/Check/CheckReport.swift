@@ -44,6 +44,11 @@ package struct CheckReport {
   /// The command that shows the unsafe fixes which `fixCommand` omits, if there are any.
   package var previewCommand: SuggestedCommand?
 
+  /// The command that accepts the findings which fail the run, if they are risks to accept.
+  package var acceptCommand: SuggestedCommand?
+  /// Whether a flag or a config turns off a rule, or sets its severity.
+  package var changesRules = false
+
   /// Notices for standard error.
   package var notices: [String] = []
 
@@ -176,6 +181,29 @@ package struct CheckReport {
   /// The files that source ranges refer to.
   package var files: FileTexts { problems.files }
 
+  /// Whether a finding makes `check` exit 1.
+  package var fails: Bool { findings.contains(where: \.failsRun) }
+
+  /// The report without the notes about a lab's redundancy, which its summary covers.
+  var withoutLabNotes: CheckReport {
+    let labs = Set(clusters.filter { $0.profile == .lab }.map(\.name))
+    var report = self
+    report.findings.removeAll { finding in
+      finding.severity == .note && finding.cluster.map(labs.contains) == true
+        && finding.concernsTopology && !finding.failsRun && finding.plannedFix == nil
+    }
+    return report
+  }
+
+  /// The names of the clusters that have an error or a warning, or any finding that fails the run.
+  var clustersWithFaults: Set<String> {
+    let faults = findings.filter { $0.severity > .note || $0.failsRun }
+    // A finding about a file names no cluster.
+    let files = Set(faults.filter { $0.cluster == nil }.map(\.span.file))
+    let readers = clusters.filter { !files.isDisjoint(with: $0.cluster.files) }
+    return Set(faults.compactMap(\.cluster) + readers.map(\.name))
+  }
+
   /// Returns the number of findings with this severity.
   package func count(_ severity: Severity) -> Int {
     findings.count { $0.severity == severity }
@@ -226,6 +254,10 @@ package struct ClusterReport: Sendable {
   package let name: String
   package let sources: [String]
   package let profile: Profile
+  /// The reason why `auto` would make the cluster a lab, whatever `profile` is.
+  let labReason: ProfileChoice.LabReason?
+  /// Whether the control plane is down without any failure.
+  package let isDown: Bool
   package let etcd: EtcdFacts
   /// The summary, which has no fix until `addFix` is called.
   @CopyOnWrite package var summary: Summary
@@ -248,13 +280,28 @@ package struct ClusterReport: Sendable {
     name = cluster.name
     sources = paths
     self.profile = profile
+    labReason = ProfileChoice.labReason(for: cluster)
+    isDown = assessment.status(of: .controlPlane) == .down
     etcd = EtcdFacts(cluster)
     summary = assessment.summaryWithoutFix
     conditions = cluster.conditions
     self.cluster = cluster
     summary.failover = assessment.failoverWithinLimit
+    if profile == .lab { summary.lab = labLine }
     // This fix needs no search, so it does not count toward the limit.
     if summary.standing == .open, assessment.isStandaloneServer { addFix(from: assessment) }
+  }
+
+  /// The profile of a lab, with the reason unless the user has set it.
+  private var labLine: String {
+    let isChosen = cluster.stated.selectedProfile != nil || cluster.stated.profile?.value != nil
+    guard !isChosen, let labReason else { return "lab" }
+    return switch labReason {
+    case .kind: "lab, because kind runs all nodes on one machine"
+    case .environment(let name): "lab, because the environment is \(Visible.text(name))"
+    case .singleNode: "lab, because there is only one control-plane node"
+    case .noSecondNode: "lab, because the config has no endpoint or joining node"
+    }
   }
 
   /// Searches for the smallest fix, and adds it to the summary. `isPrinted` is whether a finding has it.

@@ -25,13 +25,14 @@ package enum CheckText {
   ) -> [UInt8] {
     // Similar findings share one block, unless each is to be shown in full.
     let showsEachInFull = ending?.isWhole ?? false
-    let findings = FindingBlock.all(in: report, groups: !showsEachInFull)
+    let shown = showsEachInFull ? report : report.withoutLabNotes
+    let findings = FindingBlock.all(in: shown, groups: !showsEachInFull)
     let entries = report.problems.entries + findings.map { $0.entry(report.files) }
     var blocks = entries.map { block(for: $0, files: report.files, on: terminal) }
 
     if let ending {
       blocks = addingSummaries(of: report, to: blocks, on: terminal, ending: ending)
-      blocks += closingBlocks(of: report, on: terminal)
+      blocks += closingBlocks(of: shown, on: terminal)
     } else if !blocks.isEmpty {
       // End with a blank line, because another report may follow.
       blocks.append("")
@@ -65,8 +66,17 @@ package enum CheckText {
   {
     if report.clusters.isEmpty { return nil }
 
-    let list = SummaryList(report.summariesBesideFindings(isWhole: ending.isWhole))
-    return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
+    var entries = report.summariesBesideFindings(isWhole: ending.isWhole)
+    // A run that fails shows its faults, so every other cluster gets one line.
+    if report.fails, !ending.isWhole {
+      let faulty = report.clustersWithFaults
+      entries = entries.map { name, summary in
+        if faulty.contains(name) || !summary.accepted.isEmpty { return (name, summary) }
+        return (summary.lab == nil ? name : "\(name) (lab)", summary.headingOnly)
+      }
+    }
+    return SummaryList(entries).lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n")
+      + "\n"
   }
 
   /// Returns the files that belong to no cluster and were not checked, grouped by the reason.
@@ -96,7 +106,7 @@ package enum CheckText {
     guard report.problems.isEmpty else {
       return line("could not check", .error, counts)
     }
-    if report.findings.contains(where: \.failsRun) {
+    if report.fails {
       return line("failed", .error, counts + caveats(report))
     }
     let isEveryFileSkipped = report.fileCount > 0 && report.skipped.count == report.fileCount
@@ -104,22 +114,26 @@ package enum CheckText {
       let reason = "only templates were recognized"
       let hasVerdict = report.clusters.contains(where: \.cluster.isControlPlaneComplete)
       return hasVerdict
-        ? line("passed", .help, "\(counts)\(caveats(report)) (\(reason))")
+        ? line("passed", .help, "\(counts)\(caveats(report)) (\(reason))\(report.passClauses)")
         : line("nothing checked", .warning, reason)
     }
 
-    let hasToleratedWarnings = report.findings.contains {
-      $0.severity == .warning && $0.failOn == .error
-    }
-    let hint = hasToleratedWarnings ? " (--fail-on warning would fail)" : ""
-    return line("passed", .help, counts + caveats(report) + hint)
+    return line("passed", .help, counts + caveats(report) + report.passClauses)
   }
 
-  /// Returns the recommended command and the preview, each with the sentence that introduces it.
+  /// Returns the commands that fix or accept the findings, each with the sentence that introduces it.
   static func commands(of report: CheckReport) -> [(invitation: String, command: String)] {
     let fix = report.fixCommand.map { (invitation($0, report), $0.command) }
     let preview = report.previewCommand.map { ("To preview the unsafe fixes, run:", $0) }
-    return [fix, preview].compactMap(\.self).map { ($0, Visible.text($1.text)) }
+    let accept = report.acceptCommand.map { command in
+      command.arguments.contains("--add-ignore")
+        ? ("To accept the risk instead, run:", command)
+        : (
+          "To accept the risk instead, write a baseline and set `baseline` in .haplan.yaml:",
+          command
+        )
+    }
+    return [fix, preview, accept].compactMap(\.self).map { ($0, Visible.text($1.text)) }
   }
 
   /// Returns the sentence that introduces the command, such as `To fix all 3 findings, run:`.

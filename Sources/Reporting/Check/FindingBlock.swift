@@ -38,7 +38,7 @@ struct FindingBlock {
     return referringToOtherFixes(joiningSharedFixes(blocks))
   }
 
-  /// Joins the blocks that one change fixes. The gravest finding is shown in full.
+  /// Joins the blocks that one change fixes. The gravest finding is shown in full, or the unmet requirement.
   private static func joiningSharedFixes(_ blocks: [FindingBlock]) -> [FindingBlock] {
     func fix(of block: FindingBlock) -> [String?] {
       [block.first.cluster, block.first.fixes.first?.title ?? block.first.help]
@@ -56,7 +56,12 @@ struct FindingBlock {
       }
 
       var finding = block.first
-      if finding.severity > joined[index].first.severity { swap(&finding, &joined[index].first) }
+      let isGraver =
+        finding.severity > joined[index].first.severity
+        || finding.rule == Catalog.unmetRequirement.name
+          && finding.severity == joined[index].first.severity
+          && finding.rule != joined[index].first.rule
+      if isGraver { swap(&finding, &joined[index].first) }
       joined[index].first.guess = joined[index].first.guess ?? finding.guess
       joined[index].alsoFixed.append(finding)
     }

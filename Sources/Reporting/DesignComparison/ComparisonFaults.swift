@@ -22,7 +22,7 @@ extension DesignComparison {
     var faults = Faults(comparison: self)
     let machines = figures("tolerance/machine")
     let stopping = designs.map {
-      $0.findings.first { $0.severity == .error }.map { [$0.message] } ?? []
+      $0.findings.first(where: \.accountsForOutage).map { [$0.message] } ?? []
     }
 
     faults.add(
@@ -87,8 +87,9 @@ extension DesignComparison {
     func isShared(_ finding: Finding) -> Bool {
       designs.allSatisfy { design in design.findings.contains { $0.rule == finding.rule } }
     }
+    // The other clauses and the figures cover the topology.
     for (column, design) in designs.enumerated() {
-      guard let finding = design.findings.first(where: { !isShared($0) }),
+      guard let finding = design.findings.first(where: { !isShared($0) && !$0.concernsTopology }),
         finding.severity == .error
       else { continue }
       faults.add(

@@ -32,6 +32,14 @@ struct BalancerSuggestion {
     return nil
   }
 
+  /// The setting that says that the load balancers in the input are all there are.
+  var settingAsFound: NextStep.Setting {
+    let balancers = shared.uniqued(by: \.machineName)
+    return .balancers(
+      nil, count: balancers.count, level: "zone", domains: nil, vip: balancers.first?.vipKey,
+      isSeen: true)
+  }
+
   /// Returns the setting that states the load balancers behind an address. For example, two HAProxy
   /// configs give `{count: 2, kind: haproxy, vip: 10.0.0.10}`. `address` is
   /// `SharedEndpoint.exampleHost` if the input suggests none.

@@ -96,6 +96,7 @@ struct Evidence {
     if cluster.isEndpointExternal, let node = cluster.endpointNode {
       assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
     }
+    if cluster.hasUnknownVRRPPriority { unknown.append(.vrrpPriority) }
     guard let gap = working.missingClientAccessFact else { return }
 
     if working.coversClientAccess {

@@ -62,6 +62,8 @@ package enum NextStep: Hashable, Sendable {
   case placeDependencies([String], level: String?, spec: String)
   /// Check the output of the tool whose input haplan does not evaluate.
   case evaluate(MissingFact.Evaluation)
+  /// Make a rule's findings errors in `config`, although haplan cannot be sure of them.
+  case raiseSeverity(rule: String, config: String)
   /// Repeat or widen the query of a running cluster.
   case collect(remedy: String)
 

@@ -12,6 +12,12 @@ extension NextStep {
       + instruction
   }
 
+  /// The step with the line to write, even if `text` offers a draft instead.
+  var textWithLine: String {
+    guard case .declare(_, let entry) = self, usesDraft else { return text }
+    return "add `\(yaml ?? "")` to \(entry.config)"
+  }
+
   /// Whether the step is to run `haplan init --clusters`, which drafts the entries of all clusters.
   var usesDraft: Bool {
     guard case .declare(let settings, let entry) = self else { return false }
@@ -106,6 +112,7 @@ extension NextStep {
         + "`{name: \(YAMLText.scalar(names.first ?? "")), \(place)}`"
     case .evaluate(.command(let command)): return "run `\(command)`"
     case .evaluate(.output(let output)): return "pass \(output) to `haplan check`"
+    case .raiseSeverity(_, let config): return "add `\(yaml ?? "")` to \(config)"
     case .collect(let remedy): return remedy
     }
   }
@@ -118,6 +125,8 @@ extension NextStep {
       return Self.yaml(declaring: [.inventoryGroups([group])], in: entry)
     case .selectFile(_, let pattern, _):
       return FlowKey("exclude", FlowKey.sequence([YAMLText.scalar(pattern)])).text
+    case .raiseSeverity(let rule, _):
+      return FlowKey("severity", FlowKey.mapping([FlowKey(rule, "error")])).text
     case .editSpec(let settings, _, _): return FlowKey.line(Self.specKeys(settings))
     case .mergeSpec(let settings):
       return FlowKey.mapping([

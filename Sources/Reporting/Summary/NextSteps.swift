@@ -164,11 +164,16 @@ struct NextSteps {
     guard let source = cluster.stated.countSource, let entry else { return }
     // The entries for the clusters of one inventory need their groups, even if those are certain.
     guard !source.caveats.isEmpty || !entry.others.isEmpty else { return }
+    ask(Self.confirmationOfNodes(in: cluster))
+  }
+
+  /// Returns the setting that confirms the control-plane nodes that were found.
+  static func confirmationOfNodes(in cluster: Cluster) -> NextStep.Setting {
     // `control-plane-group` cannot select a group of an inventory that a documentation page quotes.
-    if let groups = source.groups, !PathName.isPage(source.path) {
-      return ask(.inventoryGroups(groups))
-    }
-    ask(.foundNodes)
+    guard let source = cluster.stated.countSource, let groups = source.groups,
+      !PathName.isPage(source.path)
+    else { return .foundNodes }
+    return .inventoryGroups(groups)
   }
 
   /// Asks for the numbers of control-plane nodes and etcd members, if no file states them.

@@ -63,6 +63,8 @@ package struct Summary: Hashable, Sendable {
   var accepted: [String] = []
   /// The failover time, if it meets a stated limit. Only `check` has it.
   var failover: String?
+  /// The profile, if the cluster is a lab. Only `check` has it.
+  var lab: String?
   /// The command that applies `fixSteps`.
   var command: SuggestedCommand?
 
@@ -106,6 +108,13 @@ package struct Summary: Hashable, Sendable {
     }
   }
 
+  /// The summary without its labeled lines.
+  var headingOnly: Summary {
+    Summary(
+      standing: standing, headline: headline, unmet: unmet, demands: demands, rivals: rivals,
+      isSurvival: isSurvival)
+  }
+
   var unreadLine: String? {
     if listsEveryKey, !notRead.isEmpty { return notRead.joined(separator: ", ") }
     let relevant = notRead.filter { !incidentalKeys.contains($0) }
@@ -129,6 +138,7 @@ package struct Summary: Hashable, Sendable {
     let hasOtherErrors = errors.count > unmet.count
     var lines = [LabeledLine]("Errors", hasOtherErrors ? [reported] : [])
     lines += [LabeledLine]("Source", [source]) + [LabeledLine]("Read as", [readAs ?? found])
+    lines += [LabeledLine]("Profile", [lab])
     lines += [LabeledLine]("Not read", [unreadLine])
     lines += [LabeledLine]("Now", [now == headline ? nil : now])
     lines += [LabeledLine]("Failover", [failover])
@@ -216,8 +226,8 @@ extension Assessment {
 
   /// Returns `standing`, lowered for the faults and doubts that the summary adds to it.
   private func grade(of claim: Headline) -> VerdictLevel {
-    // Agree with `check`: a crash that it reports only as a note does not lower the grade.
-    let isCrashFatal = claim.fatalCrash != nil && rules?.onlyNotesCrash(self) != true
+    // Agree with `check`: a crash that it does not report as a fault does not lower the grade.
+    let isCrashFatal = claim.fatalCrash != nil && rules?.toleratesCrash(self) != true
     if claim.componentsFailingOnEveryNode != nil || isCrashFatal { return .fatal }
     guard standing == .sound else { return standing }
 

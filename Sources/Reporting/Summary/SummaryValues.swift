@@ -24,6 +24,8 @@ package enum Unknown: Hashable, Sendable {
   case clientAccess(balancersFound: Int)
   /// The input names a load balancer, but not its machines or their number.
   case balancerRedundancy
+  /// Whether keepalived's priorities let the VIP move after a failed check.
+  case vrrpPriority
   /// The address that clients use, given that there is no load balancer or VIP.
   case endpoint
   /// No machine has a failure domain.

@@ -37,7 +37,8 @@ package struct ReviewTable {
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
     let requirements = RequirementResult.all(of: assessment)
     let summary = Self.summary(of: assessment)
-    let errors = review?.findings.filter { $0.severity == .error } ?? []
+    // The figures already show a fault of the topology.
+    let errors = review?.findings.filter { $0.severity == .error && !$0.concernsTopology } ?? []
     let components = evaluated.isPartial ? nil : ComponentTable(evaluated, errors: errors)
     let failures = FailureList(evaluated)
     let caveats = ReviewCaveats(

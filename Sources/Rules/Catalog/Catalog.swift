@@ -156,8 +156,8 @@ package enum Catalog {
   /// The rule that reports a requirement that cannot be checked.
   package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
 
-  /// The rule that reports a value that the user has yet to replace.
-  package static var placeholderLeft: RuleMetadata { PlaceholderLeft.about }
+  /// The rules that report a made-up value until the user replaces it. It also leaves requirements unproven.
+  package static var rulesOfMadeUpValues: [String] { [placeholder.name, unprovenRequirement.name] }
   /// The rule for the requirements that are unproven for lack of a failure-domain type or failure rates.
   package static var uncheckableRequirement: RuleMetadata { RequirementLevelUnknown.about }
 

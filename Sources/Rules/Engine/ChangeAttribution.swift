@@ -14,6 +14,8 @@ package struct ChangeAttribution {
     fileprivate(set) var incidentalLevel: String?
     /// The sentence about the machines that the option has to place, which only one finding gets.
     package fileprivate(set) var guess: String?
+    /// The opposite change, if that would resolve the finding as well.
+    package fileprivate(set) var alternative: String?
   }
 
   private let improvement: Improvement
@@ -66,6 +68,10 @@ package struct ChangeAttribution {
       shares[index].changes += changes
       shares[index].steps = (shares[index].steps + steps).uniqued
       addIncidentalLevel(to: &shares[index], of: findings[index])
+      if findings[index].rule == EtcdEvenMemberCount.about.name {
+        shares[index].alternative = EtcdEvenMemberCount.alternative(
+          toChanging: before.cluster.etcd, into: after.cluster.etcd)
+      }
     }
 
     guard let host = Self.host(among: owners.map { findings[$0] }).map({ owners[$0] }) else {

@@ -24,6 +24,10 @@ package struct Finding: Sendable {
   package var fixRisk: String?
   /// The lines that cause the finding; empty if that is only `span`.
   package let causes: [Span]
+  /// The grade that gave the severity; `nil` if the finding is not from a rule's violation.
+  var grade: Grade?
+  /// The weak evidence without which the finding would be an error.
+  package var caps: [SeverityCap] = []
   /// The subject and the extent of the fault.
   package var risk = Risk()
   /// The components whose timings are at fault. `diff` lets their repair be as slow as haplan's own fix.
@@ -42,6 +46,8 @@ package struct Finding: Sendable {
   package var plannedFix: FixEdits?
   /// The sentence about a guess that the remedy's result depends on.
   package var guess: String?
+  /// Another change that would do as well as the remedy, as an imperative.
+  package var alternative: String?
   /// Whether the remedy is a part of that command's changes, instead of the finding's own fix.
   package var followsPlan: Bool { plannedFix != nil && plannedFix != fixes.first }
 

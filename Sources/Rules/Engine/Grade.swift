@@ -8,10 +8,15 @@ package struct Grade: Hashable, Sendable {
   package let lab: Severity?
   package let standard: Severity?
   package let prod: Severity?
+  /// Whether the fault can stop a service, at once or after one failure. Every error can, unless its
+  /// grade says otherwise.
+  let canStopService: Bool
 
   package init(
-    _ when: String = "", lab: Severity?, standard: Severity?, prod: Severity?
+    _ when: String = "", lab: Severity?, standard: Severity?, prod: Severity?,
+    canStopService: Bool = true
   ) {
+    self.canStopService = canStopService && prod == .error
     self.when = when
     self.lab = lab
     self.standard = standard
@@ -22,6 +27,17 @@ package struct Grade: Hashable, Sendable {
   package static let refused = Grade(lab: .error, standard: .error, prod: .error)
   /// An error, lowered to a note in the `lab` profile.
   package static let error = Grade(lab: .note, standard: .error, prod: .error)
+  /// An error that is not reported in the `lab` profile.
+  package static let errorExceptInLab = Grade(lab: nil, standard: .error, prod: .error)
+  /// Like `error`, for a certain fault that does not account for an outage or a machine's loss.
+  package static let weakness = Grade(
+    lab: .note, standard: .error, prod: .error, canStopService: false)
+  /// Like `weakness`, but a warning in the `lab` profile, for a mistake that a lab should correct too.
+  package static let mistake = Grade(
+    lab: .warning, standard: .error, prod: .error, canStopService: false)
+  /// An error in every profile, for a check that the user relies on and that has not been made.
+  package static let unverified = Grade(
+    lab: .error, standard: .error, prod: .error, canStopService: false)
   /// A warning, lowered to a note in the `lab` profile.
   package static let warning = Grade(lab: .note, standard: .warning, prod: .warning)
   /// A warning in every profile, for a mistake that is unrelated to high availability.
@@ -34,11 +50,11 @@ package struct Grade: Hashable, Sendable {
   package static let advice = Grade(lab: nil, standard: .note, prod: .note)
 
   /// Whether the finding is an error even in a lab, because something cannot work at all.
-  var stopsWorking: Bool { lab == .error }
+  var stopsWorking: Bool { lab == .error && canStopService }
 
   /// Returns this grade labeled with the case that it applies to.
   package func only(_ when: String) -> Grade {
-    Grade(when, lab: lab, standard: standard, prod: prod)
+    Grade(when, lab: lab, standard: standard, prod: prod, canStopService: canStopService)
   }
 
   /// Returns the severity in a profile, or `nil` if the finding is not reported there.

@@ -130,8 +130,6 @@ package final class ClusterView {
 
   /// The files that no cluster is known to run from. See `SeverityCap.weakSource`.
   package var examples: Set<FileID> = []
-  /// Whether the caller discards every violation whose default severity is below an error.
-  package var needsOnlyErrors = false
 
   /// Runs a rule, and keeps its violations for the rules that depend on it.
   func run(_ rule: any Rule.Type) -> [Violation] {

@@ -48,6 +48,8 @@ package enum RuleEngine {
     let about: RuleMetadata
     let severity: Severity
     let violation: Violation
+    /// The caps that keep the violation from being an error.
+    let caps: [SeverityCap]
 
     var key: Key { Key(rule: about.name, span: violation.span, message: violation.message) }
   }
@@ -94,7 +96,9 @@ package enum RuleEngine {
 
     var violation = violation
     violation.message += caps.map(\.suffix).joined()
-    return Entry(about: about, severity: severity, violation: violation)
+    let isLowered = profileSeverity == .error && severity < .error
+    return Entry(
+      about: about, severity: severity, violation: violation, caps: isLowered ? caps : [])
   }
 
   private static func limiting(_ severity: Severity, by caps: [SeverityCap]) -> Severity {
@@ -211,6 +215,8 @@ package enum RuleEngine {
       finding.fixRisk != nil || !violation.fixes.contains { $0.safety == .unsafe },
       "\(entry.about.name) lacks a fixRisk")
     finding.risk = violation.risk
+    finding.grade = violation.grade ?? entry.about.grades.first
+    finding.caps = entry.caps
     finding.timedComponents = timedComponents(of: violation, in: cluster)
     finding.concernsTopology = violation.concernsTopology
     finding.listsMembersInSpec = violation.listsMembersInSpec

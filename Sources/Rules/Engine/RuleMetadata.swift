@@ -103,6 +103,18 @@ package struct RuleMetadata: Sendable {
 }
 
 extension RuleMetadata {
+  /// Whether the rule's findings can account for a single point of failure.
+  package var reportsSinglePoints: Bool {
+    !outages.isEmpty || name == OutageCause.fallbackRule
+      || Catalog.crashRules.contains { $0.about.name == name }
+  }
+
+  /// Returns whether a finding with this grade can be the reason why the control plane is down. One about
+  /// missing redundancy cannot.
+  func accountsForOutage(_ grade: Grade) -> Bool {
+    grade.stopsWorking || grade.canStopService && outages.isEmpty
+  }
+
   /// The first sentence of `remedy`, as the help of a finding that has none of its own.
   var shortRemedy: String {
     let sentence = remedy.firstRange(of: ". ").map { remedy[..<$0.lowerBound] } ?? remedy.dropLast()

@@ -1,15 +1,57 @@
 import ClusterModel
-import FaultTolerance
+package import FaultTolerance
 internal import Syntax
 
 extension Finding {
   /// Whether the finding is an error that keeps a component from starting.
   package var stopsComponent: Bool {
-    severity == .error && Catalog.rule(named: rule)?.about.stopsComponent == true
+    canStopService && Catalog.rule(named: rule)?.about.stopsComponent == true
+  }
+
+  /// Whether the finding is an error whose fault can stop a service, at once or after one failure.
+  package var canStopService: Bool { severity == .error && grade?.canStopService == true }
+
+  /// Whether the finding is an error that can be the reason why the control plane is down.
+  package var accountsForOutage: Bool {
+    guard severity == .error, let grade else { return false }
+    return Catalog.rule(named: rule)?.about.accountsForOutage(grade) == true
+  }
+
+  /// Whether the finding is a risk that a team can decide to live with. A startup error, a stale comment,
+  /// a placeholder and a run without a cluster are not.
+  package var isAcceptable: Bool {
+    !stopsComponent && category != .suppression
+      && ![PlaceholderLeft.about.name, NoClusterChecked.about.name].contains(rule)
+  }
+
+  /// Returns whether the finding rules out the change of topology that produced it. A made-up value does
+  /// not, nor does a failure domain that was a single point of failure before, but hidden by another one.
+  package func rulesOutChange(to original: Assessment) -> Bool {
+    guard severity == .error, !Catalog.rulesOfMadeUpValues.contains(rule) else { return false }
+    guard original.cluster.levels.contains(risk.type), !risk.names.isEmpty else { return true }
+
+    let fatalDomains = original.singlePointsOfFailure(of: .controlPlane).certain.filter {
+      $0.failureClass == .domain(risk.type)
+    }
+    return !Set(risk.names).isSubset(of: fatalDomains.map(\.name))
+  }
+
+  /// Whether the finding says that the cluster lacks redundancy.
+  package var concernsRedundancy: Bool {
+    concernsTopology || Catalog.rule(named: rule)?.about.reportsSinglePoints == true
   }
 
   /// Whether the remedy is a change of topology.
   package var callsForOtherTopology: Bool { concernsTopology || !helpSteps.isEmpty }
+}
+
+extension [Finding] {
+  /// The errors that do not go away once the user has replaced the values that a fix made up.
+  package var errorsBesidesMadeUpValues: [Finding] {
+    let errors = filter { $0.severity == .error }
+    guard errors.contains(where: { $0.rule == Catalog.placeholder.name }) else { return errors }
+    return errors.filter { !Catalog.rulesOfMadeUpValues.contains($0.rule) }
+  }
 }
 
 extension ClusterView {
@@ -38,6 +80,7 @@ extension ClusterView {
 
       result[index].helpSteps = steps
       result[index].guess = share?.guess
+      result[index].alternative = share?.alternative
       result[index].help = ImprovementWording.joined(steps)
       markMoves(among: share?.changes ?? [], in: &result[index])
     }

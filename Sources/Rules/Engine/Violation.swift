@@ -35,8 +35,8 @@ package struct Violation: Sendable {
   var isTypo = false
   /// The way in which the cluster may be weaker than its model, if the violation suggests that.
   var doubt: FindingDoubt?
-  /// Whether the violation was found by rendering a template.
-  var isInTemplate = false
+  /// Whether the value at fault is that of an Ansible variable in a template.
+  var isFromVariable = false
   /// Additional details, such as a calculation or the visible symptoms.
   package var notes: [String] = []
   /// An imperative that says how to fix the problem.
@@ -60,8 +60,10 @@ package struct Violation: Sendable {
   package var basis = Basis.stated {
     didSet { dependsOnNodeCount = true }
   }
-  /// Whether the finding could disappear if the cluster had more control-plane nodes.
+  /// Whether the finding could disappear if the cluster had other control-plane nodes.
   package var dependsOnNodeCount = false
+  /// Whether the finding could disappear if etcd had other members, or ran on other machines.
+  var dependsOnMembers = false
   /// The thing at fault, such as "etcd" or a machine. A rule supersedes another only for the same
   /// subject.
   package var subject: String = ""

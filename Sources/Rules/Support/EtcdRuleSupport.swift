@@ -27,8 +27,10 @@ extension EtcdCluster {
 
 extension ClusterView {
   /// Runs a check on each etcd cluster of known size. Clusters on the same machines fail together
-  /// and have the same fix, so their violations are merged.
-  func checkEachEtcdCluster(_ evaluate: (EtcdCluster) -> [Violation]) -> [Violation] {
+  /// and have the same fix, so their violations are merged. `basis` returns the evidence for the fault.
+  func checkEachEtcdCluster(
+    basis: (EtcdCluster) -> Basis = { $0.basis }, _ evaluate: (EtcdCluster) -> [Violation]
+  ) -> [Violation] {
     var results: [(etcd: EtcdCluster, violations: [Violation])] = []
     for etcd in countedEtcdClusters {
       var violations = evaluate(etcd)
@@ -45,12 +47,31 @@ extension ClusterView {
       }
 
       for index in violations.indices {
-        violations[index].basis = etcd.basis
+        violations[index].basis = basis(etcd)
+        violations[index].dependsOnMembers = true
         violations[index].subject = etcd.subject
       }
       results.append((etcd, violations))
     }
     return results.flatMap(\.violations)
+  }
+
+  /// Returns the evidence for a finding about an even number of members. One list of endpoints is enough:
+  /// either the number is right, or the list omits a member, which is an error too.
+  func basisOfEvenCount(_ etcd: EtcdCluster) -> Basis {
+    isCountedFromOneList(etcd) ? .stated : etcd.basis
+  }
+
+  /// Returns the note for a number of members that only a list of endpoints gives.
+  func notesOnListedMembers(of etcd: EtcdCluster) -> [String] {
+    isCountedFromOneList(etcd) ? ["if etcd has more members, the list omits them"] : []
+  }
+
+  private func isCountedFromOneList(_ etcd: EtcdCluster) -> Bool {
+    guard case .namedByEndpoints = etcd.membership, etcd === cluster.etcd else { return false }
+    return serversWithStatedLists.contains { server in
+      voters(listedBy: server).count == etcd.voters.count && !server.servers.hasUnresolvedHost
+    }
   }
 
   /// Describes the writes that fail when this etcd cluster loses quorum.

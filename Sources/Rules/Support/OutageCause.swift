@@ -14,7 +14,7 @@ package enum OutageCause: CaseIterable, Sendable {
   /// The name of the rule that reports whatever no other rule accounts for.
   package static var fallbackRule: String { SinglePointOfFailure.about.name }
 
-  /// The categories in which any error is assumed to explain this cause.
+  /// The categories in which any fault that can stop a service is assumed to explain this cause.
   private var categories: Set<Category> {
     switch self {
     case .etcdMachine: [.quorum]
@@ -23,19 +23,18 @@ package enum OutageCause: CaseIterable, Sendable {
     }
   }
 
-  /// Returns whether a rule's finding can name this cause. `isError` is whether the finding is an
-  /// error in the prod profile.
-  func isNamed(by about: RuleMetadata, isError: Bool) -> Bool {
-    about.outages.contains(self) || isError && categories.contains(about.category)
+  /// Returns whether a rule's finding can name this cause.
+  func isNamed(by about: RuleMetadata, canStopService: Bool) -> Bool {
+    about.outages.contains(self) || canStopService && categories.contains(about.category)
   }
 
   /// Returns whether a finding of this rule can account for a lower tolerance of these failures.
   package static func canExplain(_ rule: String, lossOf failureClass: FailureClass) -> Bool {
     guard let about = Catalog.rule(named: rule)?.about else { return false }
-    let isError = about.grades.contains { $0.prod == .error }
+    let canStopService = about.grades.contains(where: \.canStopService)
     // A machine that is a single point of failure makes its failure domains one too.
     let causes: [OutageCause] =
       if case .domain = failureClass { allCases } else { [.etcdMachine, .otherMachine] }
-    return causes.contains { $0.isNamed(by: about, isError: isError) }
+    return causes.contains { $0.isNamed(by: about, canStopService: canStopService) }
   }
 }

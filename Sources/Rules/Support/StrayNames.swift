@@ -36,4 +36,19 @@ extension EtcdServers {
   var strayNames: [String] {
     endpoints.filter { $0.doubt == .strayName }.compactMap(\.url?.host)
   }
+
+  /// Returns whether the stray hosts may be aliases of exactly the members that the list lacks. A name that
+  /// is almost a member's, beside others that are exact, is a typo instead.
+  func mayReachUnlistedMembers(of etcd: EtcdCluster) -> Bool {
+    let unlisted = etcd.members.indices.filter { !members.contains($0) }
+    let strays = strayNames
+    guard !strays.isEmpty, strays.count == unlisted.count else { return false }
+    if members.isEmpty { return true }
+
+    return strays.contains { host in
+      !unlisted.contains { index in
+        Spelling.isWithin(2, HostName.shortName(host), HostName.shortName(etcd.members[index].name))
+      }
+    }
+  }
 }

@@ -56,19 +56,3 @@ extension ClusterView {
     return distribution
   }
 }
-
-extension Grade {
-  /// The grade for a failure domain whose loss the cluster is required to survive.
-  static let requiredLevel = Grade(
-    "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
-}
-
-extension Cluster {
-  /// Returns whether a requirement includes failures of this class.
-  func requires(_ className: String) -> Bool {
-    guard let requirements = stated.requirements else { return false }
-    let failures =
-      requirements.survive.flatMap(\.failures) + (requirements.duringMaintenance?.value ?? [])
-    return failures.contains { $0.className == className && $0.count > 0 }
-  }
-}

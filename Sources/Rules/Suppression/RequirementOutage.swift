@@ -71,7 +71,7 @@ package struct RequirementOutage {
 
     // A missing backend makes a machine a single point of failure only if one backend is left.
     if finding.rule == LBBackendMissing.about.name, !hasSingleBackend { return false }
-    return machineCauses.contains { $0.isNamed(by: about, isError: finding.severity == .error) }
+    return machineCauses.contains { $0.isNamed(by: about, canStopService: finding.canStopService) }
   }
 
   private var hasSingleBackend: Bool {

@@ -1,4 +1,5 @@
 package import ClusterModel
+package import FaultTolerance
 package import Syntax
 
 /// Filters out suppressed findings, and reports unused and expired suppressions.
@@ -69,6 +70,30 @@ package struct SuppressionReview {
       accepted.append(risk)
       return nil
     }
+  }
+
+  /// Returns the findings without those that report the outage behind a suppressed requirement. They are
+  /// accepted on the same terms. `assess` returns the assessment of the cluster with a name.
+  package mutating func filterAcceptedOutages(
+    _ findings: [Finding], assess: (String) -> Assessment?
+  ) -> [Finding] {
+    var open = findings
+    for requirement in accepted where requirement.finding.rule == Catalog.unmetRequirement.name {
+      guard let assessment = requirement.finding.cluster.flatMap(assess),
+        let outage = RequirementOutage(of: requirement.finding, in: assessment)
+      else { continue }
+
+      func isSameOutage(_ finding: Finding) -> Bool {
+        finding.rule != requirement.finding.rule && outage.isReported(by: finding)
+      }
+      for finding in open.filter(isSameOutage) {
+        var entry = requirement
+        entry.finding = finding
+        accepted.append(entry)
+      }
+      open.removeAll(where: isSameOutage)
+    }
+    return open
   }
 
   /// Returns findings for unused and expired suppressions. `wasAsked` returns whether a rule ran on

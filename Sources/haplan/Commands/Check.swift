@@ -31,7 +31,7 @@ struct Check: ClusterCommand {
       EXAMPLES
         haplan check cluster.yaml
         haplan check --survive '1 zone' clusters/
-        haplan check --profile prod --fail-on warning .
+        haplan check --profile prod .
         haplan check --fix cluster.yaml            fix flags and settings
         haplan check --failover 10s cluster.yaml   limit the leader failover time
         haplan table --members 3 --zones 2         check nodes without a file

@@ -119,17 +119,19 @@ import Testing
       chmod +x .git/hooks/pre-commit
       git add .; git commit -q -m one
       """
-    try directory.write("c.yaml", DiffTests.before)
+    // `check` passes both versions, so only `diff` can block the commit.
+    let (five, three) = (DiffTests.spec("a: 2, b: 2, c: 1"), DiffTests.before)
+    try directory.write("c.yaml", five)
     let first = try Haplan.shell(setUp, [], cwd: directory.url)
     #expect(first.status == 0, "\(first.stderr)\(first.stdout)")
     let commit = "export PATH=\"$PWD/.tools:$PATH\"; git commit -q -a -m next"
-    try directory.write("c.yaml", DiffTests.after)
+    try directory.write("c.yaml", three)
     let worse = try Haplan.shell(commit, [], cwd: directory.url)
     #expect(worse.status == 1)
     // git forwards a hook's output to standard error.
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains("prod (worse)"), "\(worse.stderr)")
-    try directory.write("c.yaml", "# words\n" + DiffTests.before)
+    try directory.write("c.yaml", "# words\n" + five)
     #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
   }
 

@@ -5,7 +5,7 @@ import Testing
 
 /// `haplan diff`, between paths and between revisions.
 @Suite struct DiffTests {
-  private static func spec(_ zones: String, _ flags: String = "leader-elect: true") -> String {
+  static func spec(_ zones: String, _ flags: String = "leader-elect: true") -> String {
     Specs.spec(
       named: "prod", "controlPlane:", "  zones: {\(zones)}", "  controllerManager:",
       "    flags: {\(flags)}", "etcd: stacked")
@@ -42,7 +42,7 @@ import Testing
     #expect(
       text.stdout.contains("worse   zones that can be lost") && text.stdout.count { $0 == "→" } == 1
     )
-    #expect(text.stdout.contains("new     warning[two-zone-control-plane] new.yaml:"))
+    #expect(text.stdout.contains("new     error[two-zone-control-plane] new.yaml:"))
     let markdown = try Haplan.run(
       ["diff", "-o", "markdown", "old.yaml", "new.yaml"], cwd: directory.url)
     #expect(

@@ -14,7 +14,7 @@ import Testing
       found.map { "\($0["severity"] ?? "") \($0["rule"] ?? "")" }.filter { !$0.hasPrefix("note") })
   }
 
-  private static let unproven = "warning requirement-unproven"
+  private static let unproven = "error requirement-unproven"
 
   private func spec(flag: String, release: String) -> String {
     "kubernetesVersion: v\(release).1\netcd: stacked\ncontrolPlane:\n  count: 3\n  apiServer: {flags: {\(flag)}}"

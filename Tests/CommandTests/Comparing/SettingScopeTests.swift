@@ -31,7 +31,7 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write(".haplan.yaml", "fail-on: warning\n")
     try directory.write("dev/.haplan.yaml", "exclude: [old/]\n")
-    try directory.write("dev/cluster.yaml", spec("dev").replacing("2", with: "4"))
+    try directory.write("dev/cluster.yaml", spec("dev").replacing("2", with: "9"))
     #expect(try status("check", ".", in: directory) == 1)
     #expect(try status("check", "dev", in: directory) == 0)
   }

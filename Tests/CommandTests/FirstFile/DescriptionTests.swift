@@ -100,10 +100,11 @@ import Testing
       "use a form such as `requirements: {survive: [1 machine]}`, or prefix the key with `x-` to ignore it"
     ),
   ])
-  func `a relevant key that was not read gets a warning`(text: String, meant: String) throws {
+  func `a relevant key that was not read gets a finding`(text: String, meant: String) throws {
     let output = try check(text).stdout
+    let severity = text.contains("requirements:") ? "error" : "warning"
     #expect(
-      output.contains("warning[description-key-unread]")
+      output.contains("\(severity)[description-key-unread]")
         && output.contains("help: \(meant)"), "\(output)")
   }
 

@@ -33,11 +33,12 @@ import Testing
   }
 
   @Test(arguments: ["check", "table -o text", "what-if"])
-  func `a crash gets a cross only if it earns a warning`(command: String) throws {
+  func `a crash gets no cross if it earns no error`(command: String) throws {
     let headline = "ash: survives the loss of any 1 machine, but not a crash"
     let standard = try run("\(command) talconfig.yaml").stdout
     #expect(standard.contains(headline) && !standard.contains("x " + headline), "\(standard)")
-    #expect(try run("\(command) --profile prod talconfig.yaml").stdout.contains("x " + headline))
+    let strict = try run("\(command) --profile prod talconfig.yaml").stdout
+    #expect(strict.contains(headline) && !strict.contains("x " + headline), "\(strict)")
   }
 
   @Test func `a comparison states its failure rates`() throws {

@@ -144,7 +144,7 @@ import Testing
     ]
     for output in accepted.map(\.stdout) {
       #expect(
-        output.hasPrefix(
+        output.replacing("    Profile  lab\n", with: "").hasPrefix(
           "  cluster: survives the loss of any 1 machine\n    Assumed  zone home stays up"),
         "\(output)")
     }

@@ -37,13 +37,16 @@ import Testing
     let lines = try run(["check"], on: Self.faulty).split(separator: "\n")
     #expect(
       lines.filter { $0.hasPrefix("fix: ") } == [
-        "fix: add e2 and e3 to --etcd-servers", "fix: remove e4",
+        "fix: add e2 and e3 to --etcd-servers",
+        "fix: remove e4; or add one, so that 5 members tolerate 2 failures",
       ])
     #expect(lines.contains("    After the fix  survives the loss of any 1 machine"))
     #expect(
-      lines.suffix(3) == [
+      lines.suffix(5) == [
         "To fix both findings, run:", "  haplan improve --write cluster.yaml",
-        "failed: 1 error, 1 warning in 1 file",
+        "To accept the risk instead, run:",
+        "  haplan check --add-ignore --reason 'YOUR REASON' cluster.yaml",
+        "failed: 2 errors in 1 file",
       ])
   }
 
@@ -56,7 +59,7 @@ import Testing
       """
     let text = try run(["check"], on: spec)
     #expect(text.hasPrefix("error[requirement-unmet]") && text.ranges(of: "\nfix: ").count == 1)
-    #expect(text.contains("warning[etcd-even-member-count]") && text.contains("(required)"))
+    #expect(text.contains("error[etcd-even-member-count]") && text.contains("(required)"))
   }
 
   @Test func `an endpoint on one node comes with its command, and makes its etcd member essential`()
@@ -200,7 +203,7 @@ import Testing
       "listen api\n  mode tcp\n  bind *:6443\n  server a 10.0.0.1:6443\n  server b 10.0.0.2:6443\n")
     let result = try Haplan.run(["check", "cluster.yaml"], cwd: directory.url)
     #expect(
-      result.stdout.contains("edge1 routes to only 2 of 3") && result.status == 0,
+      result.stdout.contains("edge1 routes to only 2 of 3") && result.status == 1,
       "\(result.stdout)")
   }
 

@@ -19,7 +19,9 @@ import Testing
     let files = try TemporaryDirectory(files: ["c.yaml": SampleConfig.twoSites])
     try files.replace("15s", with: "4s", in: "c.yaml")
     try files.haplan(command(in: files.haplan("check c.yaml").stdout))
-    #expect(try files.haplan("check c.yaml").status == 0)
+    // Only the values that the fix made up are left.
+    #expect(try files.haplan("check c.yaml").status == 1)
+    #expect(try files.haplan("check --ignore placeholder-left c.yaml").status == 0)
   }
 
   @Test(arguments: [
@@ -115,7 +117,7 @@ import Testing
     let text = "masters: 3\netcd: stacked\nloadBalancer: {type: nlb, backends: [10.7.0.2:6443]}\n"
     let files = try TemporaryDirectory(files: ["c.yaml": text])
     try files.haplan("improve --write c.yaml")
-    #expect(try files.haplan("check c.yaml").stdout.contains("warning[placeholder-left]"))
+    #expect(try files.haplan("check c.yaml").stdout.contains("error[placeholder-left]"))
   }
 
   @Test func `counts stay counts when a load balancer is added too`() throws {
@@ -140,11 +142,11 @@ import Testing
     #expect(plan.stdout.ranges(of: "control plane, etcd").count == nodes, "\(plan)")
   }
 
-  @Test(arguments: [("x,y", 1), ("x,y --survive '1 node'", 0), ("x", 0)])
-  func `a plan accepts a lost zone only on request`(options: String, status: Int32) throws {
+  @Test(arguments: ["x,y", "x,y --survive '1 node'", "x"])
+  func `a plan accepts the loss of a zone that its request cannot avoid`(options: String) throws {
     let files = try TemporaryDirectory()
     try files.haplan("plan --zones \(options) > c.yaml")
-    #expect(try files.haplan("check --fail-on warning c.yaml").status == status)
+    #expect(try files.haplan("check --fail-on warning c.yaml").status == 0)
   }
 
   @Test func `the suggested update keeps the options of the check`() throws {

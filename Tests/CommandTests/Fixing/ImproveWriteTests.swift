@@ -83,7 +83,7 @@ import Testing
 
   @Test func `a passing lab among several clusters changes only with --survive`() throws {
     let text =
-      "clusters:\n  - {name: dev, masters: 1, etcd: stacked}\n"
+      "clusters:\n  - {name: dev, masters: 1, etcd: stacked, profile: lab}\n"
       + "  - {name: prod, masters: 3, etcd: stacked}\n"
     try directory.write("c.yaml", text)
     #expect(try run("improve", "c.yaml").stdout.contains("Skipped, because"))

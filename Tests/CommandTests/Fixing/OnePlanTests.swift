@@ -107,7 +107,7 @@ import Testing
   @Test func `a stale list is an error in a lab too, and its fix adds no machine`() throws {
     try directory.write(
       "c.yaml",
-      "masters: [{name: m1, ip: 10.6.0.1}]\netcd: stacked\n"
+      "masters: [{name: m1, ip: 10.6.0.1}]\netcd: stacked\nprofile: lab\n"
         + "apiServer: {etcd-servers: \"https://10.5.0.1:2379\"}\n")
     let text = try run("check", "c.yaml").stdout
     #expect(text.contains("error[etcd-servers-unknown-endpoint]"), "\(text)")
@@ -157,7 +157,10 @@ import Testing
     let members = ["p", "p", "q", "r"].enumerated().map { "    - {name: db\($0), zone: \($1)}\n" }
     try directory.write(
       "c.yaml", "masters: 3\netcd:\n  topology: external\n  members:\n" + members.joined())
-    #expect(lines("fix", in: try run("check", "c.yaml").stdout) == ["remove db1"])
+    #expect(
+      lines("fix", in: try run("check", "c.yaml").stdout) == [
+        "remove db1; or add one, so that 5 members tolerate 2 failures"
+      ])
 
     let preview = try run("improve", "c.yaml")
     #expect(

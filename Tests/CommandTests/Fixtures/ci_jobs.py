@@ -239,12 +239,12 @@ commit("a: 2, b: 2, c: 1", requirements="[]")
 expect(run(job), 1)
 commit("a: 2, b: 2, c: 1")
 expect(run(job), 0)
-# A requirement that cannot be verified is a warning, which fails only under the repository's own policy.
+# A requirement that cannot be verified fails, unless the repository's own policy lowers it.
 commit("a: 2, b: 2, c: 1", requirements="[1 rack]")
 git("update-ref", "refs/remotes/origin/main", "HEAD")
+expect(run(job), 1, "requirement-level-unknown")
+(work / ".haplan.yaml").write_text("severity: {requirement-level-unknown: warning}\n")
 expect(run(job), 0)
-(work / ".haplan.yaml").write_text("requirements: {survive: [1 rack]}\nfail-on: warning\n")
-expect(run(job), 1)
 with next(dist.glob("*.tar.gz")).open("ab") as archive:
     archive.write(b"x")
 expect(run(job), 1, "FAILED")

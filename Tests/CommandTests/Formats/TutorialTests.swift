@@ -10,7 +10,7 @@ import Testing
     let expected = [
       "5:41: error[unit-doubled-backslash]", "6:23: warning[placeholder-left]",
       "8:21: note[apiserver-count-deprecated]", "10:18: error[etcd-client-cert-incomplete]",
-      "11:18: warning[etcd-two-members]",
+      "11:18: error[etcd-two-members]",
     ]
     let lines = result.stdout.split(separator: "\n").filter { $0.hasPrefix(path) }
     #expect(lines.count == expected.count)
@@ -23,7 +23,7 @@ import Testing
     #expect(result.status == 1)
     for expected in [
       "10:35: error[unit-doubled-backslash]", "12:21: note[apiserver-count-deprecated]",
-      "13:18: error[etcd-client-cert-incomplete]", "14:18: warning[etcd-two-members]",
+      "13:18: error[etcd-client-cert-incomplete]", "14:18: error[etcd-two-members]",
       "20:75: error[leader-elect-lease-not-greater-than-renew]",
     ] {
       #expect(result.stdout.contains("\(path):\(expected)"), "\(result.stdout)")

@@ -289,7 +289,9 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write(
       "hosts.ini.j2", "[kube_control_plane]\n{% for m in masters %}\n{{ m }}\n{% endfor %}\n")
-    let result = try Haplan.run(["check", "."], cwd: directory.url)
+    #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 1)
+
+    let result = try Haplan.run(["check", "--allow-empty", "."], cwd: directory.url)
     #expect(result.status == 0)
     #expect(result.stderr.contains("checked hosts.ini.j2 for mistakes only"))
     #expect(result.stdout.hasSuffix("nothing checked: only templates were recognized\n"))

@@ -187,7 +187,7 @@ import Testing
     try directory.write(
       "to.yaml", Specs.spec(named: "x", "controlPlane: {nodes: [\(nodes)]}", "etcd: stacked"))
     let result = try Haplan.run(
-      ["migrate", "examples/good/live-dump", directory.file("to.yaml").path, "-o", "json"])
+      ["migrate", "examples/bad/live-dump", directory.file("to.yaml").path, "-o", "json"])
     let report = try result.json()
     #expect(report["tool"] as? String == "kubeadm")
     let steps = try #require(report["steps"] as? [[String: Any]])

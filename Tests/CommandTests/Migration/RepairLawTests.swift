@@ -64,8 +64,7 @@ import Testing
     #expect(repair.text.contains(Self.versions[version] ?? "") && !repair.text.contains("rm -"))
     #expect(repair.text.contains("this step cannot be undone"))
     #expect(repair.text.contains("We have not run") == version.contains("+"))
-    #expect(try Self.run(["check", "."], files).status == (down == 1 ? 0 : 1))
-    #expect(try Self.run(["check", ".", "--fail-on", "warning"], files).status == 1)
+    #expect(try Self.run(["check", "."], files).status == 1)
   }
 
   @Test(arguments: [

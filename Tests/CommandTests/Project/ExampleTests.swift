@@ -7,7 +7,7 @@ import Testing
 @Suite struct ExampleTests {
   /// The examples that record more than the text of `check`. They differ in kind of input.
   static let detailed: Set<String> = [
-    "good/three-zones", "good/external-5", "good/live-dump", "bad/two-zones", "bad/balancer",
+    "good/three-zones", "good/external-5", "bad/live-dump", "bad/two-zones", "bad/balancer",
     "bad/apiserver-unit", "bad/description", "bad/terraform-zones", "stock/kubeadm-ha",
     "stock/kubespray",
   ]
@@ -33,14 +33,14 @@ import Testing
   static let mostNotes = [
     "cluster-api": 1, "clusterctl-template": 1, "k3s": 1, "kind": 1, "kind-config": 1,
     "kind-config-ha": 1, "kind-ha": 1, "kops": 1, "kubeadm-ha": 1, "kubeadm-manifests": 1,
-    "kubeadm-balancers": 1, "kubeadm-single": 1, "rke2": 1, "talhelper": 1, "talos": 0,
+    "kubeadm-balancers": 1, "kubeadm-single": 1, "rke2": 1, "talhelper": 1, "talos": 1,
     "eks-nodes": 0, "gke-nodes": 0,
   ]
 
   /// The source and target of each example that records a migration.
   static let migrated: [String: (from: String, to: String)] = [
-    "good/one-to-three": ("from.yaml", "to.yaml"),
-    "good/replace-dead-member": ("live", "wanted"),
+    "bad/one-to-three": ("from.yaml", "to.yaml"),
+    "bad/replace-dead-member": ("live", "wanted"),
   ]
 
   /// Returns the recorded files of an example, each with the arguments that produce it.

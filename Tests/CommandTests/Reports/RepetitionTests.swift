@@ -69,7 +69,7 @@ import Testing
 
   @Test func `notices and the last line fit the terminal`() throws {
     try directory.write(
-      "c.yaml", "masters: 4\netcd: stacked\nscheduler: {lease: 5s}\nload_balancer: managed\n")
+      "c.yaml", "masters: 3\netcd: stacked\nscheduler: {lease: 5s}\nload_balancer: managed\n")
     let result = try run("check --fix c.yaml", columns: 50)
     #expect(result.stderr.contains("Changed c.yaml:") && result.stdout.contains("passed: "))
     for line in (result.stderr + result.stdout).split(separator: "\n") {

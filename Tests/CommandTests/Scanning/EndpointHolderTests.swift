@@ -103,7 +103,7 @@ import Testing
   @Test func `a likely holder proves no requirement`() throws {
     let directory = try directory(["talconfig.yaml": Self.cluster, "vars.env": "API_VIP=10.61.0.5"])
     let text = try output(["check", "--survive", "1 machine", "."], in: directory)
-    #expect(text.contains("warning[requirement-unproven]") && text.contains("vars.env:1"))
+    #expect(text.contains("error[requirement-unproven]") && text.contains("vars.env:1"))
   }
 
   @Test func `diff fails if the holder of the endpoint disappears`() throws {

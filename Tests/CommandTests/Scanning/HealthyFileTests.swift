@@ -26,7 +26,9 @@ import Testing
   @Test(arguments: [("PROBE_INTERVAL", 0), ("API_INTER", 0), ("fast", 2), ("FAST", 2), ("2_S", 2)])
   func `a placeholder can stand for a duration`(value: String, status: Int32) throws {
     let text = SampleConfig.haproxy.replacing("inter 2s", with: "inter \(value)")
-    #expect(try TemporaryDirectory(files: ["haproxy.cfg": text]).haplan("check .").status == status)
+    #expect(
+      try TemporaryDirectory(files: ["haproxy.cfg": text]).haplan("check --allow-empty .").status
+        == status)
   }
 
   @Test(arguments: [("", "note"), ("proxy_connect_timeout 60s;", "error")])

@@ -65,7 +65,7 @@ import Testing
               extraArgs: [{name: leader-elect-renew-deadline, value: 20s}]
       """)
     let result = try Haplan.run(["check", "."], cwd: directory.url)
-    #expect(result.stdout.contains("\nfailed: 1 error, "), "\(result.stdout)")
+    #expect(result.stdout.contains("\nfailed: 1 error in "), "\(result.stdout)")
   }
 
   @Test func `a file's format is detected from the program that it names`() throws {

@@ -6,8 +6,7 @@ import Testing
 /// The exit status and the last line follow the result of each requirement.
 @Suite struct RequirementGateTests {
   private static let sound = "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\n"
-  private static let strict =
-    "requirements: {survive: [1 machine]}\nseverity: {requirements: error}\n"
+  private static let strict = "requirements: {survive: [1 machine]}\n"
   private static let kind =
     "apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\nnodes: [{role: control-plane}]\n"
   private static let oneHost = "[kube_control_plane]\nm1\n[etcd]\nm1\n[kube_node]\nw1\n"
@@ -23,7 +22,8 @@ import Testing
     let result = try Haplan.run(arguments)
     #expect(
       result.status == 1 && result.stdout.contains("if there are more, pass --control-planes N"))
-    #expect(try Haplan.run(arguments + ["--control-planes", "5"]).status == 0)
+    let declared = try Haplan.run(arguments + ["--control-planes", "5"])
+    #expect(!declared.stdout.contains("requirement-unmet"), "\(declared)")
     #expect(try Haplan.run(arguments + ["--severity", "requirement-unmet=warning"]).status == 0)
   }
 
@@ -35,7 +35,7 @@ import Testing
       return try run(["check", "--survive", "1 machine"], Dictionary(uniqueKeysWithValues: files))
     }
     #expect(try check(nodes: 2).stdout.contains("error[requirement-unmet]"))
-    #expect(try check(nodes: 3).status == 0)
+    #expect(try !check(nodes: 3).stdout.contains("requirement-unmet"))
   }
 
   @Test func `a kind file or an example beside a real cluster is exempt`() throws {
@@ -52,14 +52,15 @@ import Testing
   @Test func `an example alone leaves the requirement unproven`() throws {
     let files = ["examples/hosts.ini": Self.oneHost]
     let result = try run(["check", "--survive", "1 machine"], files)
-    #expect(result.status == 0 && result.stdout.contains("1 requirement not proven"))
+    #expect(result.status == 1 && result.stdout.contains("1 requirement not proven"))
     #expect(try run(["check", "--survive", "1 machine", "examples/hosts.ini"], files).status == 1)
   }
 
   @Test func `a single point of failure breaks a zone requirement even without zones`() throws {
     let arguments = ["check", "--survive", "1 zone"]
-    #expect(try run(arguments, ["cluster.yaml": Self.sound.replacing("3", with: "1")]).status == 1)
-    #expect(try run(arguments, ["cluster.yaml": Self.sound]).status == 0)
+    let single = try run(arguments, ["cluster.yaml": Self.sound.replacing("3", with: "1")])
+    #expect(single.stdout.contains("error[requirement-unmet]"))
+    #expect(try !run(arguments, ["cluster.yaml": Self.sound]).stdout.contains("requirement-unmet"))
   }
 
   @Test func `one load balancer of an open list proves nothing`() throws {
@@ -71,15 +72,15 @@ import Testing
     ]
     let result = try run(["check", "--survive", "1 machine"], files)
     #expect(
-      result.status == 0 && result.stdout.contains("more than the 1 load balancer that was found"))
+      result.status == 1 && result.stdout.contains("more than the 1 load balancer that was found"))
   }
 
-  @Test func `the severity of requirements covers one that was not understood`() throws {
+  @Test func `a requirement that was not understood fails`() throws {
     let files = ["cluster.yaml": Self.sound + "requirements: {survive: [whatever happens]}\n"]
     #expect(
       try run(["check"], files).stdout.contains(
-        "passed: 1 warning in 1 file, 1 requirement not proven"))
-    #expect(try run(["check", "--severity", "requirements=error"], files).status == 1)
+        "failed: 1 error in 1 file, 1 requirement not proven"))
+
   }
 
   @Test func `a load balancer without a zone leaves a zone requirement unproven`() throws {
@@ -88,7 +89,7 @@ import Testing
       + "loadBalancers: [{name: front, kind: haproxy}]\n"
     let result = try run(["check", "--survive", "1 zone"], ["cluster.yaml": spec])
     #expect(
-      result.status == 0 && result.stdout.contains("cannot be proven: front has no zone"),
+      result.status == 1 && result.stdout.contains("cannot be proven: front has no zone"),
       "\(result)")
   }
 

@@ -38,10 +38,10 @@ import Testing
       "etcd: stacked") + extra.map { "  \($0)\n" }.joined()
   }
 
-  @Test func `a run without a verdict is a warning, and an error under a requirement`() throws {
+  @Test func `a run without a verdict fails, unless that is allowed`() throws {
     let directory = try directory(["roles/k8s/templates/kubeadm.yaml.j2": Self.template])
     let plain = try check(in: directory)
-    #expect(plain.status == 0 && plain.stdout.contains("warning[no-cluster-checked]"))
+    #expect(plain.status == 1 && plain.stdout.contains("error[no-cluster-checked]"))
     #expect(try check("--survive", "1 node", in: directory).status == 1)
     #expect(try !check("--allow-empty", in: directory).stdout.contains("no-cluster-checked"))
     try directory.write(
@@ -78,11 +78,11 @@ import Testing
     #expect(inputs.status == 0 && inputs.stdout.contains("k3s"), "\(inputs.stdout)")
   }
 
-  @Test func `unproven requirements are counted, and fail under the config from init`() throws {
+  @Test func `unproven requirements are counted, and fail the run`() throws {
     let hosts = "[kube_control_plane]\ncp1\ncp2\ncp3\n[etcd:children]\nkube_control_plane\n"
     let directory = try directory(["hosts.ini": hosts])
     let before = try check("--survive", "1 zone", in: directory)
-    #expect(before.status == 0 && before.stdout.contains(", 1 requirement not proven"))
+    #expect(before.status == 1 && before.stdout.contains(", 1 requirement not proven"))
     #expect(try Haplan.run(["init", "--clusters"], cwd: directory.url).status == 0)
     #expect(try check("--survive", "1 zone", in: directory).status == 1)
   }

@@ -159,6 +159,6 @@ import Testing
     try directory.write("in/\(name)", "baseline: known.json\n")
     let result = try Haplan.run(["check", "in"], cwd: directory.url)
     #expect(result.status == 0)
-    #expect(result.stdout.hasSuffix("1 suppressed\n"))
+    #expect(result.stdout.hasSuffix("1 suppressed; the risk in pair is accepted\n"))
   }
 }

@@ -42,7 +42,7 @@ import Testing
       "name: south, paths: [.], control-plane-group: [south_heads]",
     ])
     #expect(result.text.contains("north: etcd and the API servers survive"), "\(result.text)")
-    #expect(result.text.contains("etcd runs on each control-plane node"))
+    #expect(result.text.contains("2 control-plane nodes, stacked etcd"))
     #expect(result.text.contains("x south: not highly available: s1 and s2"))
     #expect(!result.text.contains("guessed"))
   }

@@ -70,7 +70,7 @@ import Testing
     #expect(try directory.read(".haplan.yaml").contains("The groups are heads (1)"))
     let after = try run("check", in: directory).stdout
     // Only the steps change, because the entries exist now.
-    let steps = #/( +|\n)Next .*\n/#
+    let steps = #/( +|\n)Next .*\n|to confirm it, .*/#
     #expect(after.replacing(steps, with: "") == before.replacing(steps, with: ""))
     #expect(after.contains("complete the entry lab in .haplan.yaml"), "\(after)")
   }

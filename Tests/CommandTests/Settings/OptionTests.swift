@@ -7,7 +7,7 @@ import Testing
 @Suite struct OptionTests {
   /// A spec in two zones, which produces only a warning.
   static let warned = Specs.spec(
-    named: "warned", "controlPlane: {zones: {a: 2, b: 1}}", "etcd: stacked")
+    named: "warned", "controlPlane: {count: 9}", "etcd: stacked")
 
   static let wrongCalls: [[String]] = [
     ["check", "--frob"], ["check", "-o", "xml"], ["check", "-o"], ["frob"],
@@ -83,12 +83,12 @@ import Testing
 
   @Test func `--quiet omits findings that do not fail the run`() throws {
     let loud = try Haplan.run(["check", "-"], text: Self.warned)
-    #expect(loud.stdout.contains("two-zone-control-plane"))
+    #expect(loud.stdout.contains("etcd-too-many-members"))
     let quiet = try Haplan.run(["check", "-q", "-"], text: Self.warned)
-    #expect(!quiet.stdout.contains("two-zone-control-plane"))
+    #expect(!quiet.stdout.contains("etcd-too-many-members"))
     #expect(quiet.status == 0)
     let failing = try Haplan.run(["check", "-q", "--fail-on", "warning", "-"], text: Self.warned)
-    #expect(failing.stdout.contains("two-zone-control-plane"))
+    #expect(failing.stdout.contains("etcd-too-many-members"))
     #expect(failing.status == 1)
     let silent = try Haplan.run(["check", "-q", "--fail-on", "never", "-"], text: Specs.twoMembers)
     #expect(!silent.stdout.contains("etcd-two-members"))
@@ -184,7 +184,7 @@ import Testing
     #expect(try profile([], ["HAPLAN_PROFILE": "lab"]) == "lab")
     #expect(try profile(["--profile", "prod"], ["HAPLAN_PROFILE": "lab"]) == "prod")
     let single = Specs.spec(named: "x", "controlPlane: {count: 1}", "etcd: stacked")
-    let levels = ["lab": "note", "standard": "warning", "prod": "error"]
+    let levels = ["lab": "note", "standard": "error", "prod": "error"]
     for (name, level) in levels {
       let report = try Haplan.run(
         ["check", "-o", "concise", "--profile", name, "-"], text: single)

@@ -106,10 +106,10 @@ import Testing
 
   @Test(arguments: [
     ("1 zonne", "error[requirement-level-unknown]", "did you mean \"zone\"?"),
-    ("1 AZ", "warning[requirement-unproven]", "lb-1 and lb-2 have no zone"),
+    ("1 AZ", "error[requirement-unproven]", "lb-1 and lb-2 have no zone"),
     ("1 mashine", "error[requirement-level-unknown]", "did you mean \"machine\"?"),
-    ("1 rack", "warning[requirement-level-unknown]", "`rack`"),
-    ("1 zone", "warning[requirement-unproven]", "lb-1 and lb-2 have no zone"),
+    ("1 rack", "error[requirement-level-unknown]", "`rack`"),
+    ("1 zone", "error[requirement-unproven]", "lb-1 and lb-2 have no zone"),
   ])
   func `a requirement that is not verified is a finding`(
     requirement: String, rule: String, text: String
@@ -127,7 +127,7 @@ import Testing
     try directory.write("one.yaml", Self.zones("a: 3"))
     try directory.write("two.yaml", Self.zones("a: 2, b: 1"))
     let rule = "[single-point-of-failure] zone a is a single point of failure"
-    #expect(try concise("one.yaml", in: directory).map { $0.hasSuffix("warning\(rule)") } == [true])
+    #expect(try concise("one.yaml", in: directory).map { $0.hasSuffix("error\(rule)") } == [true])
     #expect(
       try concise("--profile", "lab", "two.yaml", in: directory).map { $0.hasSuffix("note\(rule)") }
         == [true])

@@ -41,7 +41,10 @@ import Testing
     #expect(try result.problems().isEmpty)
     let errors = try result.findings().filter { $0["severity"] as? String == "error" }
     #expect(errors.allSatisfy { $0["category"] as? String == "leader-election" })
-    let refused = Set(errors.compactMap { ($0["location"] as? [String: Any])?["path"] as? String })
+    // client-go accepts timings that allow two leaders.
+    let startupErrors = errors.filter { $0["rule"] as? String != "leader-elect-overlap-possible" }
+    let refused = Set(
+      startupErrors.compactMap { ($0["location"] as? [String: Any])?["path"] as? String })
     for (index, row) in rows.enumerated() {
       #expect(
         refused.contains("row-\(index).yaml") == !row.isAccepted,

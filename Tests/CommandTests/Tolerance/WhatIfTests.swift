@@ -134,7 +134,7 @@ import Testing
   }
 
   @Test func `a machine that is down already is not among those that are left`() throws {
-    let text = try Haplan.run(["what-if", "-o", "markdown", "examples/good/live-dump"]).stdout
+    let text = try Haplan.run(["what-if", "-o", "markdown", "examples/bad/live-dump"]).stdout
     #expect(text.contains("| cp-2 (unavailable now) | up | 2 of 3 etcd members left |"), "\(text)")
     #expect(text.contains("| plus cp-1 or cp-3 | **down** | 1 of 3 etcd members left"), "\(text)")
   }

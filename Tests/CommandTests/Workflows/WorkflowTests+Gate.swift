@@ -156,7 +156,7 @@ extension TeamSpec {
 
   private var hasOpenRisk: Bool { nodeCount == 2 && !isAccepted }
 
-  fileprivate var failsCheck: Bool { hasShortLease || hasOpenRisk }
+  fileprivate var failsCheck: Bool { hasShortLease || hasOpenRisk || nodeCount == 4 }
 
   fileprivate func isWorse(than old: TeamSpec) -> Bool {
     let toleratesLess = (nodeCount - 1) / 2 < (old.nodeCount - 1) / 2

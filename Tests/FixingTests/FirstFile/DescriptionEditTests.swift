@@ -108,7 +108,7 @@ import Testing
       file.text.hasSuffix(
         "  hosts: [10.0.0.5, 192.0.2.11]  # replace: 192.0.2.11 with a real address\n"
           + "  vip: 192.0.2.10  # replace: 192.0.2.10 with your VIP\n"))
-    #expect(file.findings.map { "\($0.severity) \($0.rule)" } == ["warning placeholder-left"])
+    #expect(file.findings.map { "\($0.severity) \($0.rule)" } == ["error placeholder-left"])
   }
 
   @Test func `a machine that moves to another zone gets a rack there`() {

@@ -346,10 +346,10 @@ import Testing
     expectEdit(
       """
        clusters:
-         - {name: dev, masters: 1, etcd: stacked}
-      -  - {name: test, masters: 1, etcd: stacked, scheduler: {lease: 5s}}
+         - {name: dev, env: dev, masters: 1, etcd: stacked}
+      -  - {name: test, env: test, masters: 1, etcd: stacked, scheduler: {lease: 5s}}
       -  - {name: prod, masters: 2, etcd: stacked}
-      +  - {name: test, masters: 1, etcd: stacked, scheduler: {lease: 15s}}
+      +  - {name: test, env: test, masters: 1, etcd: stacked, scheduler: {lease: 15s}}
       +  - {name: prod, masters: 3, etcd: stacked}
       """)
   }

@@ -188,7 +188,7 @@ import Testing
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
     case .countMembers: return cluster.etcd.isComplete
     case .placeBalancers: return Assessment(cluster).unplaced(at: "zone").isEmpty
-    case .evaluate, .collect, .repair, .change: return false
+    case .evaluate, .collect, .repair, .change, .raiseSeverity: return false
     }
   }
 

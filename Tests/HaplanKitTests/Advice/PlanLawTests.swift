@@ -115,6 +115,7 @@ extension Finding {
   /// node, so more nodes only reveal that the lease was too long all along.
   func isNew(after earlier: [Finding], in cluster: Cluster) -> Bool {
     let isRevealed = cluster.apiServers.count == 1 && message.hasSubstring("to fail over")
-    return !isRevealed && !earlier.contains { $0.rule == rule }
+    return !isRevealed && rulesOutChange(to: Assessment(cluster))
+      && !earlier.contains { $0.rule == rule }
   }
 }

@@ -41,7 +41,9 @@ import Testing
       #expect(
         advised.isEmpty ? left.count < promised.count : left.isEmpty,
         "\(left.map(\.rule)) \(run.comment)")
-      #expect(after.problems.isEmpty && after.count(.error) <= before.count(.error), run.comment)
+      // The values that the fix made up fail the run until they are replaced.
+      let errors = after.findings.count { $0.severity == .error && $0.rule != "placeholder-left" }
+      #expect(after.problems.isEmpty && errors <= before.count(.error), run.comment)
       count += 1
     }
     Sample.expectCases(count, atLeast: 80)

@@ -25,7 +25,7 @@ struct StepTaker {
       }
     case .declare(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
     case .selectGroup(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
-    case .selectFile(_, _, let config): edit(config) { $0 + pasted }
+    case .selectFile(_, _, let config), .raiseSeverity(_, let config): edit(config) { $0 + pasted }
     case .editSpec(_, let path, hasHeader: false):
       editCluster(in: path) {
         $0.merging(YAMLTree.documents(pasted)[0], sections: ["controlPlane"])

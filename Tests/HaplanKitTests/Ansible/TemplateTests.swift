@@ -7,7 +7,7 @@ import Testing
   typealias Repository = AnsibleRepository
   private let healthy = Repository()
   private let weak = Repository().adding("group_vars/edge.yml", "penalty: -5\n")
-  private let weightFinding = "warning keepalived-weight-ineffective keepalived.conf.j2:4"
+  private let weightFinding = "error keepalived-weight-ineffective keepalived.conf.j2:4"
 
   private func unchecked(_ repository: Repository) throws -> [String] {
     try repository.check().summary?.notChecked.map(\.text) ?? []

@@ -53,7 +53,7 @@ import Testing
       """
     let all = (files + [("keepalived.conf", keepalived)]).map { ("lb1/\($0.path)", $0.text) }
     let findings = try CheckedDirectory.check(all).report.findings
-    return findings.filter { $0.rule == rule && $0.severity == .warning }.map(
+    return findings.filter { $0.rule == rule && $0.severity > .note }.map(
       \.help)
   }
 

@@ -133,7 +133,7 @@ import Testing
       let findings = item.check.findings.filter { $0.severity > .note }.map {
         "\($0.severity) \($0.rule)"
       }
-      #expect(findings == (racks == 0 ? ["warning lb-out-of-reach"] : []))
+      #expect(findings == (racks == 0 ? ["error lb-out-of-reach"] : []))
     }
   }
 

@@ -26,7 +26,11 @@ import Testing
 
   @Test(arguments: [
     GateRow(
-      "a new warning", stacked("count: 3"), stacked("count: 4"), fails: true,
+      "a new error", stacked("count: 3"), stacked("count: 4"), fails: true,
+      says: ["new error[etcd-even-member-count]"]),
+    GateRow(
+      "a new warning", stacked("count: 3") + severity("warning"),
+      stacked("count: 4") + severity("warning"), fails: true,
       says: ["new warning[etcd-even-member-count]", "shop.yaml:2"]),
     GateRow(
       "a new note", stacked("count: 3") + severity("note"), stacked("count: 4") + severity("note"),
@@ -38,14 +42,14 @@ import Testing
       "an old warning in other words", stacked("count: 4"), stacked("count: 6"), fails: false,
       omits: ["gone"]),
     GateRow(
-      "a resolved warning", stacked("count: 4"), stacked("count: 5"), fails: false,
-      says: ["gone warning"]),
+      "a resolved error", stacked("count: 4"), stacked("count: 5"), fails: false,
+      says: ["gone error"]),
     GateRow(
-      "a warning becomes an error", stacked("count: 4"), stacked("count: 4") + severity("error"),
+      "a warning becomes an error", stacked("count: 4") + severity("warning"), stacked("count: 4"),
       fails: true,
       says: ["worse error[etcd-even-member-count]"]),
     GateRow(
-      "an error becomes a warning", stacked("count: 4") + severity("error"), stacked("count: 4"),
+      "an error becomes a warning", stacked("count: 4"), stacked("count: 4") + severity("warning"),
       fails: false),
     GateRow(
       "a new warning with its suppression", stacked("count: 3"),
@@ -82,7 +86,8 @@ import Testing
       stacked("count: 3, scheduler: {flags: {leader-elect-lease-duration: 14.5s}}"), fails: true,
       says: ["help raise --leader-elect-lease-duration to 15s If this is deliberate"]),
     GateRow(
-      "a stricter profile", stacked("count: 1"), stacked("count: 1") + .policy("profile: prod"),
+      "a stricter profile", stacked("count: 1") + .policy("profile: lab"),
+      stacked("count: 1") + .policy("profile: prod"),
       fails: true,
       says: ["(reported because the profile changes from lab to prod)"]),
     GateRow(

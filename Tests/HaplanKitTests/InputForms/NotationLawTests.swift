@@ -59,8 +59,8 @@ import Testing
         guard cluster.isAmbiguousWithoutAddresses else { continue }
         #expect(answer.placement == expected.placement, item.comment)
         #expect(answer.counts == expected.counts, item.comment)
-        #expect(answer.errors.isEmpty && answer.standing == .open, item.comment)
-        #expect(answer.warnings.isSuperset(of: faultRules), item.comment)
+        // More hosts than members are a certain fault, although the input does not show which is the stranger.
+        #expect(answer.errors == faultRules && answer.standing == .open, item.comment)
       }
     }
   }

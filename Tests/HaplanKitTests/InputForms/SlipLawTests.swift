@@ -176,7 +176,7 @@ import Testing
   }
 
   @Test(arguments: [("", true), ("etcd: unknown", false), ("datastore: postgres", false)])
-  func `a spec without etcd is assumed to be stacked, which causes no error`(
+  func `a spec without etcd is stacked, as documented`(
     line: String, isAssumed: Bool
   ) throws {
     let item = try LawCase("omitted", spec: "name: a\ncontrolPlane: {count: 2}\n\(line)\n")
@@ -184,7 +184,7 @@ import Testing
     let severities = item.check.findings.filter { $0.rule == "etcd-two-members" }.map(\.severity)
 
     #expect(cluster.stated.guesses.map(\.value) == (isAssumed ? [.noEtcdKey] : []))
-    #expect(severities == (isAssumed ? [.warning] : []))
+    #expect(severities == (isAssumed ? [.error] : []))
   }
 
   @Test(arguments: ["", "owner: platform", "version: v1.33.2"])

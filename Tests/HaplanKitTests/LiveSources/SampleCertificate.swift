@@ -1,16 +1,18 @@
-/// Self-signed certificates whose keys were discarded. All but `nameless` name 10.0.0.100 and 10.0.0.1.
+/// Self-signed certificates whose keys were discarded. All but `nameless` name 10.0.0.100 and 10.0.0.1,
+/// and `valid` also names 10.0.0.2 and 10.0.0.3.
 enum SampleCertificate {
   /// The time of the check, five days after `expired` ended and five before `expiring` does.
   static let now = 1_885_132_707
 
   static let valid = """
     -----BEGIN CERTIFICATE-----
-    MIIBEzCBxqADAgECAhQqtD6BeH8ku4fpdoUlFTLFutQSBDAFBgMrZXAwDDEKMAgG
-    A1UEAwwBdDAgFw0yNjEyMjYxNTU4MjdaGA8yMTI1MDcyMDE1NTgyN1owDDEKMAgG
-    A1UEAwwBdDAqMAUGAytlcAMhAMmk+bbX5i0/mxUwNYrQkiMxTQ1pqchylC2uUK5S
-    ad07ozgwNjAVBgNVHREEDjAMhwQKAABkhwQKAAABMB0GA1UdDgQWBBT/Qw0+1oWk
-    FTb0nS7lCjyTENDTIDAFBgMrZXADQQDk7+AeaaAAMMeKP/iGABT5B5QQfgqHwCjm
-    0er58fX1ArHjCq43XIvhrxl2hi9meNhuiqnfB5WgxXRB9MswFNQP
+    MIIBHzCB0qADAgECAhRt9JG29Xl76YcTdneuvEw7fUEriTAFBgMrZXAwDDEKMAgG
+    A1UEAwwBdDAgFw0yNzAxMDUxMDQ3MTFaGA8yMTI1MDczMDEwNDcxMVowDDEKMAgG
+    A1UEAwwBdDAqMAUGAytlcAMhAJcvnkFO0FTZSPHiey4HTR70vEx2UU9kez4RZhGz
+    WTDto0QwQjAhBgNVHREEGjAYhwQKAABkhwQKAAABhwQKAAAChwQKAAADMB0GA1Ud
+    DgQWBBTHFgQcJ0gqHJ6DSNBOxzUrownyvjAFBgMrZXADQQCI41GabD5F8Z5lHs18
+    VjEvc1GJ//Ej124KIRTqzukNKdETqAWiHtBoDS5hSxnMOEMLQ1OdfXWVyjSFC8UF
+    8FwI
     -----END CERTIFICATE-----
 
     """

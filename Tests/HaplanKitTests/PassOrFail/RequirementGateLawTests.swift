@@ -21,7 +21,7 @@ import Testing
   /// Checks a case that must survive the loss of some machines. Returns `nil` if its own config has
   /// the keys that this needs.
   private static func check(
-    _ item: LawCase, machines: Int, by origin: Origin, severity: Severity? = nil
+    _ item: LawCase, machines: Int, by origin: Origin
   ) throws -> CheckReport? {
     var options = Options()
     var files = item.files
@@ -31,21 +31,19 @@ import Testing
       options.survive = [
         .init(failures: failures, service: .controlPlane, span: Span(FileID(0), 0, 0))
       ]
-      options.severities["requirements"] = severity
     case .config:
       let own = files.first { $0.path == ".haplan.yaml" }?.text ?? ""
       if own.contains("requirements:") || own.contains("severity:") { return nil }
       let policy = "requirements: {survive: [\(machines) machines]}\n"
-      let setting = severity.map { "severity: {requirements: \($0.rawValue)}\n" } ?? ""
       files.removeAll { $0.path == ".haplan.yaml" }
-      files.append((".haplan.yaml", own + "\n" + policy + setting))
+      files.append((".haplan.yaml", own + "\n" + policy))
     }
     let reading = try LawCase(item.name, files, options: options).reading
     return Checking.report(of: reading, options: options)
   }
 
   @Test(arguments: Origin.allCases)
-  func `an impossible requirement never passes in silence`(origin: Origin) throws {
+  func `an impossible requirement never passes`(origin: Origin) throws {
     var count = 0
     for item in Self.cases {
       if Sample.hasEnough(count) { break }
@@ -54,22 +52,12 @@ import Testing
 
       let unmet = report.findings.filter { $0.rule == "requirement-unmet" }
       #expect(unmet.allSatisfy { $0.severity == .error }, item.comment)
-      guard report.count(.error) == 0 else { continue }
-
-      #expect(report.clusters.allSatisfy { $0.summary.unmet.isEmpty }, item.comment)
-      #expect(report.clusters.allSatisfy { $0.summary.standing != .sound }, item.comment)
-      #expect(report.findings.contains { $0.rule == "requirement-unproven" }, item.comment)
-      let text = CheckText.render(report, on: Terminal(), ending: .init())
-      let lastLine = String(decoding: text, as: UTF8.self).split(separator: "\n").last
-      #expect(lastLine?.contains(/\d+ requirements? not proven/) == true, item.comment)
-
-      let strict = try #require(try Self.check(item, machines: 40, by: origin, severity: .error))
-      #expect(strict.count(.error) > 0, item.comment)
+      #expect(report.fails, item.comment)
     }
     Sample.expectCases(count, atLeast: 400)
   }
 
-  @Test func `a requirement is an error exactly if the headline falls short of it`() throws {
+  @Test func `a requirement is unmet exactly if the headline falls short of it`() throws {
     var count = 0
     for item in Self.cases {
       if Sample.hasEnough(count) { break }
@@ -85,7 +73,7 @@ import Testing
 
       func fails(machines: Int) throws -> Bool {
         let report = try #require(try Self.check(item, machines: machines, by: .flag))
-        return report.findings.contains { $0.category == .requirements && $0.severity == .error }
+        return report.findings.contains { $0.rule == "requirement-unmet" }
       }
       if tolerance > 0 { #expect(try fails(machines: tolerance) == false, item.comment) }
       if item.reading.examples.isDisjoint(with: cluster.files) {

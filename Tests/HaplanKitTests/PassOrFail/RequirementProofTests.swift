@@ -52,7 +52,7 @@ import Testing
       $0.rule == "requirement-unproven"
     }
     let step = try #require(finding?.help?.firstMatch(of: /`(load-balancers: .*)`/))
-    #expect(finding?.severity == .warning)
+    #expect(finding?.severity == .error)
     #expect(try statuses(read(String(step.1))) == [.met])
   }
 
@@ -264,18 +264,19 @@ import Testing
 
   @Test(arguments: [
     "requirements: {survive: [1 rack]}", "requirements: {availability: 99.9%}",
-    "assumptions: {}\nrequirements: {availability: 99.9%}", "requirements: {rto: 5m}",
-    "requirements: {dataLoss: 1h}",
+    "assumptions: {}\nrequirements: {availability: 99.9%}", "requirements: {dataLoss: 1h}",
   ])
-  func `the severity of requirement-unproven covers every unproven requirement`(lines: String)
+  func `the severity of requirement-unproven covers every requirement that was understood`(
+    lines: String
+  )
     throws
   {
     let files = [
       ("cluster.yaml", Self.whole + lines),
-      (".haplan.yaml", "severity: {requirement-unproven: error}"),
+      (".haplan.yaml", "severity: {requirement-unproven: warning}"),
     ]
     let item = try LawCase(lines, files)
     #expect(try statuses(item) == [.notProven])
-    #expect(item.check.count(.error) == 1)
+    #expect(item.check.count(.error) == 0 && item.check.count(.warning) > 0, item.comment)
   }
 }

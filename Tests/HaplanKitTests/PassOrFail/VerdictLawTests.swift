@@ -1,4 +1,6 @@
+import ClusterModel
 import HaplanKit
+import Rendering
 import Reporting
 import Rules
 import TestSupport
@@ -19,6 +21,54 @@ import Testing
       down += 1
     }
     Sample.expectCases(down, atLeast: 35)
+  }
+
+  @Test func `a cluster that is marked x fails the run, or the last line says why it does not`() {
+    var marked = 0
+    for item in LawCorpus.all where item.reading.problems.isEmpty {
+      let report = item.check
+      let names = report.clusters.filter { $0.summary.mark == "x " }.map(\.name)
+      marked += names.count
+      if names.isEmpty || report.fails { continue }
+
+      let reasons = report.passReasons
+      #expect(reasons.map(\.cluster) == names, item.comment)
+      let text = CheckText.render(report, on: Terminal(width: .max), ending: .init())
+      let lastLine = String(decoding: text, as: UTF8.self).split(separator: "\n").last ?? ""
+      for (_, reason) in reasons {
+        switch reason {
+        case .lab: #expect(lastLine.contains(" a lab") || lastLine.contains(" labs"), item.comment)
+        case .accepted:
+          #expect(lastLine.contains(" is accepted"), item.comment)
+          #expect(!report.suppressed.isEmpty || report.changesRules, item.comment)
+        case .guess: #expect(lastLine.contains("rests on a guess: to confirm"), item.comment)
+        }
+      }
+    }
+    Sample.expectCases(marked, atLeast: 100)
+  }
+
+  @Test func `a fault that rests on a guess fails the run once the guess is confirmed`() throws {
+    var confirmed = 0
+    for original in LawCorpus.all where original.cluster != nil {
+      var item = original
+      var options = Options()
+      var rounds = 0
+      while case let report = Checking.report(of: item.reading, options: options), !report.fails,
+        case .guess(let step)? = report.passReasons.first?.reason
+      {
+        rounds += 1
+        try #require(rounds <= 3, item.comment)
+        var taker = StepTaker(item, try #require(item.cluster, item.comment), options: options)
+        guard taker.take(step) else { break }
+
+        options = taker.options
+        item = try LawCase(item.name, taker.files, options: options)
+        #expect(item.reading.problems.isEmpty, item.comment)
+        if item.check.fails { confirmed += 1 }
+      }
+    }
+    Sample.expectCases(confirmed, atLeast: 20)
   }
 
   private static let descriptions = [

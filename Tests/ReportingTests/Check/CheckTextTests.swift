@@ -75,7 +75,7 @@ import Testing
   @Test(arguments: [
     ([], "passed: no findings in 1 file"),
     ([Severity.error, .warning, .warning], "failed: 1 error, 2 warnings in 1 file"),
-    ([.warning], "passed: 1 warning in 1 file (--fail-on warning would fail)"),
+    ([.warning], "passed: 1 warning in 1 file"),
     ([.note], "passed: 1 note in 1 file"),
   ])
   func `the last line counts the findings by severity`(_ severities: [Severity], _ expected: String)

@@ -79,7 +79,7 @@ struct Acceptance {
       return finding.category == .quorum || finding.rule == Catalog.unmetRequirement.name
     // These follow from the tolerances, each of which needs its own explanation.
     case .singlePointsOfFailure, .downtimeMinutesPerYear: return explains(lossOf: .domain(""))
-    case .status, .missing: return finding.severity == .error
+    case .status, .missing: return finding.accountsForOutage
     case .latestSeconds:
       return [.leaderElection, .etcdTiming].contains(finding.category)
         || finding.risk.type == Risk.slowTakeover.type

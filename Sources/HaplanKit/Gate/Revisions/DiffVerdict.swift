@@ -13,9 +13,7 @@ enum DiffVerdict {
     let failing = newFindings.filter { $0.severity >= .warning }
     if failing.isEmpty { return nil }
 
-    // A made-up value also keeps a requirement from being proven.
-    let rulesOfValues = [Catalog.placeholderLeft.name, Catalog.unprovenRequirement.name]
-    let isOnlyAboutValues = failing.allSatisfy { rulesOfValues.contains($0.rule) }
+    let isOnlyAboutValues = failing.allSatisfy { Catalog.rulesOfMadeUpValues.contains($0.rule) }
     let hasUnreplacedValue = cluster?.stated.marks.contains { $0.madeUpValue != nil } ?? false
     return hasUnreplacedValue && isOnlyAboutValues ? .unreplacedValue : .newFinding
   }

@@ -34,12 +34,9 @@ extension RevisionDiff.Side {
     let selectsOlderFinding = selected.count > open.count(where: { rules.contains($0.rule) })
     if selectsOlderFinding { return comments(for: open) }
 
-    let words = [
-      "check", "--add-ignore", "--select", rules.joined(separator: ","), "--reason", "YOUR REASON",
-    ]
     var input = cluster.commandInput
     if input.paths.isEmpty { input.paths = ["."] }
-    return .command(SuggestedCommand(words, input: input))
+    return .command(SuggestedCommand(Options.wordsToIgnore(rules), input: input))
   }
 
   /// Returns the path of a file that can hold a comment about a cluster, or `nil` if it has none. JSON has no

@@ -5,7 +5,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
   private static let flag = "advertise-address"
 
   static let about = RuleMetadata(
-    name: "apiserver-advertise-address-duplicate", category: .apiServer, grades: [.warning],
+    name: "apiserver-advertise-address-duplicate", category: .apiServer, grades: [.weakness],
     summary: "Several API servers advertise the same address.",
     rationale: """
       The kubernetes Service has one endpoint per advertised address. If two API servers advertise the \
@@ -46,6 +46,8 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
     let flagSet: Int
 
     init?(_ server: APIServer) {
+      // A node that a proposed change adds borrows another's flags, but will have its own address.
+      if let machine = server.invocation.machine, machine != server.name { return nil }
       guard let (flag, set) = server.invocation.flag(APIServerAdvertiseAddressDuplicate.flag),
         let text = flag.text, let address = IPAddress.parse(text), !address.isUnspecified
       else { return nil }

@@ -17,7 +17,11 @@ struct APIServerAdvertiseAddressLoopback: Rule {
     ],
     examples: [
       .bad(ExampleText.apiServer(count: 1, "advertise-address: ⟦127.0.0.1⟧")),
-      .good(ExampleText.apiServer(count: 1, "advertise-address: 10.0.0.1")),
+      .good(
+        ExampleCluster.spec(
+          "profile: lab",
+          "controlPlane: {count: 1, apiServer: {flags: {advertise-address: 10.0.0.1}}}",
+          "etcd: stacked")),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {

@@ -1,13 +1,10 @@
 import ClusterModel
 
 struct APIServerSingle: Rule {
-  private static let inSpecGrade = Grade(
-    "in a haplan spec", lab: .note, standard: .warning, prod: .error)
-  private static let redundantEtcdGrade = Grade.error.only("if etcd has 3 or more voting members")
 
   static let about = RuleMetadata(
     name: "apiserver-single", category: .apiServer,
-    grades: [.warning, inSpecGrade, redundantEtcdGrade],
+    grades: [.error],
     summary: "The only API server is a single point of failure.",
     rationale: """
       When the only API server goes down, nothing can reach etcd, no matter how many members it has. \
@@ -36,9 +33,6 @@ struct APIServerSingle: Rule {
         + (isWasted ? ", even though etcd has \(voters) voting members" : ""), at: place)
     violation.label = "1 API server tolerates no failures"
     violation.setTopologyHelp("run at least 2 API servers behind a load balancer")
-    // Installers default to one machine, but a spec shows that the team intends to run just one.
-    let single = view.cluster.formats.contains(.haplan) ? Self.inSpecGrade : nil
-    violation.grade = isWasted ? Self.redundantEtcdGrade : single
     violation.basis = view.cluster.controlPlaneBasis
     violation.subject = view.cluster.etcd.subject
     return [violation]

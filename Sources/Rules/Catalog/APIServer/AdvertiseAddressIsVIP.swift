@@ -3,7 +3,7 @@ import Syntax
 
 struct AdvertiseAddressIsVIP: Rule {
   static let about = RuleMetadata(
-    name: "advertise-address-is-vip", category: .apiServer, grades: [.alwaysWarning],
+    name: "advertise-address-is-vip", category: .apiServer, grades: [.mistake],
     summary: "A node advertises the VIP or a load balancer's address as its own.",
     rationale: """
       A node's advertised address must lead to that node. It becomes the node's endpoint in the \

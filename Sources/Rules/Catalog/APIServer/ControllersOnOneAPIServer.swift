@@ -3,7 +3,7 @@ import Syntax
 
 struct ControllersOnOneAPIServer: Rule {
   static let about = RuleMetadata(
-    name: "controllers-on-one-api-server", category: .apiServer, grades: [.warning],
+    name: "controllers-on-one-api-server", category: .apiServer, grades: [.error],
     summary: "All schedulers or controller managers connect to the same API server.",
     rationale: """
       A config copied from the first control-plane node points every replica at that node. When the \

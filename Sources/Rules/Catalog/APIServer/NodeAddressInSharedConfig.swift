@@ -8,7 +8,7 @@ struct NodeAddressInSharedConfig: Rule {
 
   static let about = RuleMetadata(
     name: "node-address-in-shared-config", category: .apiServer,
-    grades: [.alwaysWarning, etcdFailsGrade, singleNodeGrade],
+    grades: [.mistake, etcdFailsGrade, singleNodeGrade],
     summary: "A config that all control-plane nodes share contains one node's address.",
     rationale: """
       Every control-plane node gets the flags in kubeadm's ClusterConfiguration, and in the shared \
@@ -114,6 +114,7 @@ struct NodeAddressInSharedConfig: Rule {
     violation.help =
       "remove \(Words.listed(uses.map { "--\($0.flag)" })) here so that each node uses its own address"
     if isEndpoint, !cluster.isControlPlaneComplete { violation.grade = Self.singleNodeGrade }
+    violation.isUnconfirmed = cluster.controlPlaneNodes.count < 2
     violation.subject = binds ? "" : first.host
     if component == .etcd {
       // kubeadm copies the advertised client URL into every API server's --etcd-servers.

@@ -6,7 +6,7 @@ struct WorkersOnOneAPIServer: Rule {
     "k0s has no separate workers", lab: .note, standard: .note, prod: .note)
 
   static let about = RuleMetadata(
-    name: "workers-on-one-api-server", category: .apiServer, grades: [.warning, onlyPodsGrade],
+    name: "workers-on-one-api-server", category: .apiServer, grades: [.error, onlyPodsGrade],
     summary: "Worker nodes connect to only one of several API servers.",
     rationale: """
       Some installers point each worker at the control-plane node that it joined through. When that \

@@ -4,7 +4,7 @@ struct CertificateLacksEndpoint: Rule {
   private static let allServersGrade = Grade.refused.only("no API server has the name")
 
   static let about = RuleMetadata(
-    name: "certificate-lacks-endpoint", category: .pki, grades: [.alwaysWarning, allServersGrade],
+    name: "certificate-lacks-endpoint", category: .pki, grades: [.mistake, allServersGrade],
     summary: "An API server's serving certificate is not valid for the control-plane endpoint.",
     rationale: """
       Clients that reach this API server through the endpoint reject its certificate. Health checks \

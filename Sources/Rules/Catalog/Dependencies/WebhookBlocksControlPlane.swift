@@ -1,12 +1,14 @@
 import ClusterModel
+import FaultTolerance
 
 struct WebhookBlocksControlPlane: Rule {
+  private static let singlePointGrade = Grade.mistake.only("it has a single point of failure")
   private static let unrecoverableGrade = Grade.refused.only(
     "it is down, or one machine can take it down for good")
 
   static let about = RuleMetadata(
     name: "webhook-blocks-control-plane", category: .recovery,
-    grades: [.alwaysWarning, unrecoverableGrade],
+    grades: [.alwaysWarning, singlePointGrade, unrecoverableGrade],
     summary: "A fail-closed admission webhook intercepts requests that the control plane needs.",
     rationale: """
       While a webhook with failurePolicy Fail is down, the API server rejects every request that it \
@@ -45,6 +47,8 @@ struct WebhookBlocksControlPlane: Rule {
       violation.label = only.map { "its ready pods are all on \($0)" }
       if dependency.hasFailed || only != nil && webhook.preventsOwnRecovery {
         violation.grade = Self.unrecoverableGrade
+      } else if hasSinglePointOfFailure(dependency, view.correctedAssessment) {
+        violation.grade = Self.singlePointGrade
       }
       if let recovery = dependency.recovery {
         violation.notes = ["once its pods are lost, the outage is stuck until you \(recovery)"]
@@ -54,5 +58,14 @@ struct WebhookBlocksControlPlane: Rule {
         + "namespaceSelector, and remove nodes from its rules"
       return violation
     }
+  }
+
+  /// Returns whether the loss of one machine or failure domain stops the control plane through a webhook.
+  private func hasSinglePointOfFailure(_ webhook: Dependency, _ assessment: Assessment) -> Bool {
+    assessment.standing == .fatal
+      && assessment.singlePointsOfFailure(of: .controlPlane).certain.contains { point in
+        assessment.dependencies(stopping: .controlPlane, afterFailing: [point])
+          .contains { $0.kind == .webhook && $0.name == webhook.name }
+      }
   }
 }

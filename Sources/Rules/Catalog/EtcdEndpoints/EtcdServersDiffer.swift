@@ -4,7 +4,7 @@ import Syntax
 
 struct EtcdServersDiffer: Rule {
   static let about = RuleMetadata(
-    name: "etcd-servers-differ", category: .etcdEndpoints, grades: [.warning],
+    name: "etcd-servers-differ", category: .etcdEndpoints, grades: [.weakness],
     summary: "API servers list different etcd members.",
     rationale: """
       The lists usually diverge when a member is replaced. An API server that lists fewer live \
@@ -46,6 +46,11 @@ struct EtcdServersDiffer: Rule {
     var violation = Violation(
       "\(other.name) and \(first.name) list different etcd members: \(other.name) has "
         + describeDifference(of: otherKeys, from: firstKeys), at: otherSpan)
+    // Two names may be aliases of one member, unless one list contains the other.
+    let isContained = otherKeys.isSubset(of: firstKeys) || firstKeys.isSubset(of: otherKeys)
+    violation.isUnconfirmed =
+      !isContained
+      && (first.servers.endpoints + other.servers.endpoints).contains { $0.url?.isNamed == true }
     violation.related = [.init("list on \(first.name)", at: firstSpan)]
     violation.help =
       "list every voting member in \(view.cluster.etcdEndpointsSetting) on every API server"

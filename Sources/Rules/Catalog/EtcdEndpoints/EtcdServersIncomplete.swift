@@ -6,7 +6,7 @@ struct EtcdServersIncomplete: Rule {
   private static let outageRiskGrade = Grade(
     "a failure that etcd tolerates can take the API server down", lab: .warning, standard: .error,
     prod: .error)
-  private static let partialListGrade = Grade.alwaysWarning.only("some members are not listed")
+  private static let partialListGrade = Grade.mistake.only("some members are not listed")
   private static let localMemberOnlyGrade = Grade(
     "stacked etcd with only the local member listed", lab: nil, standard: nil, prod: .note)
 
@@ -180,6 +180,7 @@ struct EtcdServersIncomplete: Rule {
     violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
     EtcdListFix(server: server, view: view).addPlaceholders(to: &violation, count: missingCount)
     violation.grade = Self.partialListGrade
+    violation.dependsOnMembers = true
     return violation
   }
 
@@ -210,6 +211,8 @@ struct EtcdServersIncomplete: Rule {
     let (effect, grade) = consequence(of: list, affectsAllServers: affectsAllServers, in: etcd)
     var violation = Violation("\(fault), so \(effect)", of: view.title(of: server), at: list.span)
     violation.grade = grade
+    violation.dependsOnMembers = true
+    violation.isUnconfirmed = server.servers.mayReachUnlistedMembers(of: etcd)
 
     // A mistyped address is both an unknown endpoint and a missing member. With the same subject,
     // this finding supersedes that of etcd-servers-unknown-endpoint.

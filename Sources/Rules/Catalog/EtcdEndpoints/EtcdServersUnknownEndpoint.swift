@@ -7,7 +7,7 @@ struct EtcdServersUnknownEndpoint: Rule {
 
   static let about = RuleMetadata(
     name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints,
-    grades: [.warning, allUnknownGrade],
+    grades: [.weakness, allUnknownGrade],
     summary: "An API server lists an endpoint that is not an etcd member.",
     rationale: """
       The endpoint of a removed member delays new connections, and its address may later be \
@@ -68,6 +68,7 @@ struct EtcdServersUnknownEndpoint: Rule {
           + Words.counted(memberCount, "etcd member"), of: view.title(of: server), at: span)
       violation.related = [.init("etcd members defined here", at: membersSpan)]
       violation.help = "list one endpoint for each member, or correct the number of members"
+      violation.dependsOnMembers = true
       violations.append(violation)
     }
 
@@ -148,6 +149,8 @@ struct EtcdServersUnknownEndpoint: Rule {
     violation.related = [.init("etcd members defined here", at: membersSpan)]
     violation.help = "remove the endpoint, or replace it with a current member's client URL"
     violation.grade = reachesNoMember ? Self.allUnknownGrade : nil
+    violation.dependsOnMembers = true
+    violation.isUnconfirmed = server.servers.mayReachUnlistedMembers(of: view.cluster.etcd)
     violation.subject = Self.subject(of: server)
 
     if endpoint.doubt == .strayName {

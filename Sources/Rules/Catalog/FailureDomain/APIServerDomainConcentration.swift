@@ -4,7 +4,7 @@ import Syntax
 
 struct APIServerDomainConcentration: Rule {
   static let about = RuleMetadata(
-    name: "apiserver-domain-concentration", category: .failureDomain, grades: [.warningExceptInLab],
+    name: "apiserver-domain-concentration", category: .failureDomain, grades: [.errorExceptInLab],
     summary: "All API servers are in one failure domain, although the cluster spans several.",
     rationale: """
       Losing that failure domain takes down every API server, even if etcd keeps quorum. API \

@@ -2,12 +2,13 @@ import ClusterModel
 import Syntax
 
 struct KopsInstanceGroupMultiZone: Rule {
+  private static let absentMemberGrade = Grade.error.only("the group is shared or empty")
   private static let invalidGroup = Grade.refused.only(
     "the group does not exist or is not a control-plane group")
 
   static let about = RuleMetadata(
     name: "kops-instance-group-multi-zone", category: .failureDomain,
-    grades: [.warning, invalidGroup],
+    grades: [.warning, absentMemberGrade, invalidGroup],
     summary: "An etcd member's instance group spans several zones, or is shared, empty or invalid.",
     rationale: """
       A member's volume is tied to one zone. If a replacement machine starts in another zone, it \
@@ -79,6 +80,7 @@ struct KopsInstanceGroupMultiZone: Rule {
           "instance group \(name) has no machine, so member \(member.name) does not run",
           of: etcd.title, at: size.span)
         violation.help = "set `minSize` and `maxSize` to 1"
+        violation.grade = Self.absentMemberGrade
         return violation
       }
       guard own.count > 1, shared.insert(node).inserted else { return nil }
@@ -90,6 +92,7 @@ struct KopsInstanceGroupMultiZone: Rule {
         [.init("first used here", at: own[0].nodeSpan)]
         + own.dropFirst(2).map { .init("also here", at: $0.nodeSpan) }
       violation.help = "give each member its own `instanceGroup`"
+      violation.grade = Self.absentMemberGrade
       violation.subject = cluster.etcd.subject
       return violation
     }

@@ -4,10 +4,13 @@ import Syntax
 
 /// Reports the `x` summaries that no other rule accounts for, so that none passes silently.
 struct SinglePointOfFailure: Rule {
+  private static let enclosingGrade = Grade.warning.only(
+    "one domain of a secondary type, such as a site around all racks, holds every machine")
   private static let outageGrade = Grade.refused.only("the control plane is already down")
 
   static let about = RuleMetadata(
-    name: "single-point-of-failure", category: .failureDomain, grades: [.warning, outageGrade],
+    name: "single-point-of-failure", category: .failureDomain,
+    grades: [.error, enclosingGrade, outageGrade],
     summary: "Losing one machine or failure domain takes the control plane down.",
     rationale: """
       Replicas protect only against the failures that they do not share: three nodes in one zone, \
@@ -32,8 +35,7 @@ struct SinglePointOfFailure: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let outage = view.assessment.status(of: .controlPlane) == .down ? outageViolations(view) : []
-    // Only an outage is an error, and the search for single points of failure is slow.
-    return view.needsOnlyErrors ? outage : outage + singlePointViolations(view)
+    return outage + singlePointViolations(view)
   }
 
   // MARK: Single points
@@ -45,7 +47,7 @@ struct SinglePointOfFailure: Rule {
       return assessment.enclosingDomains.filter { domain in
         domain.failureClass != .domain("region")
           && !assessment.acceptsSingleDomain(at: domain.failureClass.name)
-      }.compactMap { violation([$0], view) }
+      }.compactMap { violation([$0], grade: Self.enclosingGrade, view) }
     }
 
     // Webhooks and certificates have rules of their own for the outages that they cause.
@@ -62,12 +64,13 @@ struct SinglePointOfFailure: Rule {
       else { return nil }
 
       let domains = points.filter { $0.failureClass == .domain(level) }
-      if machines.isEmpty { return violation(domains, view) }
+      let grade = assessment.hasFatalDomain(at: level) ? Grade.error : Self.enclosingGrade
+      if machines.isEmpty { return violation(domains, grade: grade, view) }
       // A machine that is a single point of failure makes its failure domains one too.
       return assessment.intendsSingleDomain(at: level)
-        ? nil : violation(domains.filter { isFaultOfPlacement($0, view) }, view)
+        ? nil : violation(domains.filter { isFaultOfPlacement($0, view) }, grade: grade, view)
     }
-    return [violation(machines, view)].compactMap(\.self) + domainViolations
+    return [violation(machines, grade: .error, view)].compactMap(\.self) + domainViolations
   }
 
   /// Returns whether a failure domain takes down a service by holding several of its replicas.
@@ -85,8 +88,14 @@ struct SinglePointOfFailure: Rule {
       && !cluster.balancers.contains { $0.node.map(cluster.isControlPlaneNode) == true }
   }
 
+  private func holdsAllNodes(_ domain: Element, _ cluster: Cluster) -> Bool {
+    cluster.controlPlaneNodes.allSatisfy { node in
+      node.domains.contains { $0.level == domain.failureClass.name && $0.names == [domain.name] }
+    }
+  }
+
   /// Returns the violation for single points of one type, unless others report all of them.
-  private func violation(_ points: [Element], _ view: ClusterView) -> Violation? {
+  private func violation(_ points: [Element], grade: Grade, _ view: ClusterView) -> Violation? {
     guard let failureClass = points.first?.failureClass else { return nil }
 
     let assessment = view.correctedAssessment
@@ -95,7 +104,8 @@ struct SinglePointOfFailure: Rule {
 
     let isCovered = isCoveredByRequirement(points, view)
     func unreported(_ points: [Element], _ cause: OutageCause) -> [Element] {
-      isCovered || points.isEmpty || isReportedElsewhere(cause, failureClass, view) ? [] : points
+      isCovered || points.isEmpty || isReportedElsewhere(cause, failureClass, atLeast: grade, view)
+        ? [] : points
     }
     let ofEtcd = points.filter { assessment.afterFailing([$0])[.etcdQuorum] == .down }
     let openForEtcd = unreported(ofEtcd, isMachine ? .etcdMachine : .etcdDomain)
@@ -155,9 +165,11 @@ struct SinglePointOfFailure: Rule {
       violation.notes.append("this depends on which machine is which: \(guess.reason)")
     }
     violation.causes = view.causes(ofLosing: [first])
+    violation.grade = grade
     violation.basis = view.cluster.controlPlaneBasis
-    // kind always runs everything on one host.
-    violation.concernsDefaultValue = view.cluster.formats.contains(.kind)
+    violation.dependsOnMembers = open.allSatisfy {
+      openForEtcd.contains($0) && !holdsAllNodes($0, view.cluster)
+    }
     return violation
   }
 
@@ -213,18 +225,19 @@ struct SinglePointOfFailure: Rule {
   /// Returns whether another rule reports this cause, at least as severely as this rule would. Ignored
   /// rules count too, so that ignoring one of them does not make this rule take its place.
   private func isReportedElsewhere(
-    _ cause: OutageCause, _ failureClass: FailureClass, _ view: ClusterView
+    _ cause: OutageCause, _ failureClass: FailureClass, atLeast own: Grade, _ view: ClusterView
   ) -> Bool {
     // lb-out-of-reach names the machines to which the VIP cannot move.
     if [.otherMachine, .otherDomain].contains(cause), !view.cluster.holdersOutsideVIPNetwork.isEmpty
     {
       return true
     }
-    let least = Grade.warning.severity(in: view.profile) ?? .note
+    let least = own.severity(in: view.profile) ?? .note
     let places = Set(view.cluster.places.filter { $0.level == failureClass.name }.map(\.span))
     return Catalog.rules.contains { rule in
       let about = rule.about
-      guard cause.isNamed(by: about, isError: about.grades.contains { $0.prod == .error }) else {
+      guard cause.isNamed(by: about, canStopService: about.grades.contains(where: \.canStopService))
+      else {
         return false
       }
       return view.violations(of: rule).contains { violation in
@@ -233,7 +246,7 @@ struct SinglePointOfFailure: Rule {
         let isOtherType =
           violation.risk.type != failureClass.name
           && view.cluster.levels.contains(violation.risk.type)
-        return cause.isNamed(by: about, isError: grade?.prod == .error)
+        return cause.isNamed(by: about, canStopService: grade?.canStopService == true)
           && grade?.severity(in: view.profile).map { $0 >= least } == true
           && (failureClass == .machine || places.contains(violation.span) && !isOtherType)
       }
@@ -250,9 +263,7 @@ struct SinglePointOfFailure: Rule {
         rule != Self.self
           && view.violations(of: rule).contains {
             let grade = $0.grade ?? rule.about.grades[0]
-            // An error about missing redundancy does not account for an outage.
-            return grade.stopsWorking
-              || grade.severity(in: view.profile) == .error && rule.about.outages.isEmpty
+            return grade.severity(in: view.profile) == .error && rule.about.accountsForOutage(grade)
           }
       }
     let service = Service.allCases.first { view.assessment.status(of: $0) == .down }

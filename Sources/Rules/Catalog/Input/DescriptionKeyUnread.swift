@@ -2,8 +2,10 @@ import ClusterModel
 import Syntax
 
 struct DescriptionKeyUnread: Rule {
+  private static let requirementGrade = Grade.unverified.only("the key is a requirement")
+
   static let about = RuleMetadata(
-    name: "description-key-unread", category: .input, grades: [.alwaysWarning],
+    name: "description-key-unread", category: .input, grades: [.alwaysWarning, requirementGrade],
     summary:
       "A key in a file without a header could change the verdict, but was not read as written.",
     rationale: """
@@ -47,6 +49,7 @@ struct DescriptionKeyUnread: Rule {
     let consequence =
       concern.isRequirement ? "this requirement is unproven" : "the result ignores it"
     var violation = Violation("`\(mark.text)` was not understood, so \(consequence)", at: mark.span)
+    if concern.isRequirement { violation.grade = Self.requirementGrade }
     violation.help =
       switch concern.hint {
       case .spelling(let word): "did you mean `\(word)`?"

@@ -1,10 +1,11 @@
 /// Metadata only. The pipeline creates this finding, because it concerns the whole run.
 package struct NoClusterChecked: Rule {
-  /// The grade when the run has a requirement that nothing was checked against.
-  package static let requiredGrade = Grade.refused.only("a requirement was stated")
+  /// The grade for a spec that `haplan init` has just written.
+  package static let starterGrade = Grade.alwaysWarning.only(
+    "for the unedited starter spec, if no requirement was stated")
 
   package static let about = RuleMetadata(
-    name: "no-cluster-checked", category: .input, grades: [.alwaysWarning, requiredGrade],
+    name: "no-cluster-checked", category: .input, grades: [.unverified, starterGrade],
     summary: "No cluster got a verdict, so fault tolerance was not checked.",
     rationale: """
       Templates, parts of a config and the unedited spec from `haplan init` describe no real \

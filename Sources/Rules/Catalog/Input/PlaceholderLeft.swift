@@ -4,7 +4,7 @@ import Syntax
 struct PlaceholderLeft: Rule {
   private static let runnableFileGrade = Grade.warning.only(
     "in a unit or manifest named on the command line")
-  private static let madeUpGrade = Grade.alwaysWarning.only("if a fix made up the value")
+  private static let madeUpGrade = Grade.mistake.only("if a fix made up the value")
 
   static let about = RuleMetadata(
     name: "placeholder-left", category: .input,

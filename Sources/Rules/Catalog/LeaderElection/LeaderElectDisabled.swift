@@ -3,9 +3,12 @@ import ClusterModel
 struct LeaderElectDisabled: Rule {
   private static let singleReplicaGrade = Grade.advice.only("the only replica needs a standby")
 
+  private static let unknownCountGrade = Grade.warningExceptInLab.only(
+    "the number of replicas is unknown")
+
   static let about = RuleMetadata(
     name: "leader-elect-disabled", category: .leaderElection,
-    grades: [.refused, singleReplicaGrade],
+    grades: [.refused, unknownCountGrade, singleReplicaGrade],
     summary: "Leader election is disabled for a component with multiple replicas.",
     rationale: """
       Without leader election, every replica is active. Controller managers race to create and \
@@ -27,14 +30,41 @@ struct LeaderElectDisabled: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    violations(of: view.cluster.controllerManagers, in: view)
-      + violations(of: view.cluster.schedulers, in: view)
+    let cluster = view.cluster
+    guard cluster.isControlPlaneComplete else {
+      return view.elections.compactMap { violation(ofUncounted: $0) }
+    }
+    return violations(of: cluster.controllerManagers, in: view)
+      + violations(of: cluster.schedulers, in: view)
+  }
+
+  /// Reports `--leader-elect=false` in a cluster whose number of nodes is unknown.
+  private func violation(ofUncounted election: LeaderElection) -> Violation? {
+    var violation = violation(of: election, effect: "every replica is active if there are several")
+    violation?.grade = Self.unknownCountGrade
+    return violation
+  }
+
+  /// Reports a flag that disables leader election, which is on by default.
+  private func violation(of election: LeaderElection, effect: String) -> Violation? {
+    let invocation = election.invocation
+    guard case .stated(false, let span) = election.elect,
+      let flagSet = invocation.flag(LeaderElection.electFlag)?.flagSet
+    else { return nil }
+
+    var violation = Violation(
+      "leader election is disabled, so \(effect)", of: invocation.component.program, at: span)
+    violation.subject = ElectingComponent.subject(of: invocation)
+    violation.setFix(
+      "set --\(LeaderElection.electFlag) to true", safety: .safe,
+      [.setFlag(flagSet: flagSet, name: LeaderElection.electFlag, value: "true")])
+    return violation
   }
 
   /// Returns whether the cluster is known to have only one control-plane node, although several etcd
   /// members or a `survive` requirement show that it is meant to be highly available.
   private func needsStandby(_ cluster: Cluster) -> Bool {
-    guard cluster.isControlPlaneComplete, cluster.controlPlaneNodes.count == 1 else { return false }
+    guard cluster.controlPlaneNodes.count == 1 else { return false }
 
     let hasRedundantEtcd = cluster.etcd.voters.count > 1
     let failuresToSurvive = cluster.stated.requirements?.survive ?? []
@@ -53,10 +83,7 @@ struct LeaderElectDisabled: Rule {
     var violations: [Violation] = []
     for replica in replicas {
       let invocation = replica.invocation
-      // Election is on by default, so only an explicit flag disables it. The fix edits that flag.
-      guard case .stated(false, let span) = view.election(of: invocation).elect,
-        let flagSet = invocation.flag(LeaderElection.electFlag)?.flagSet
-      else { continue }
+      guard let flagSet = invocation.flag(LeaderElection.electFlag)?.flagSet else { continue }
 
       let appliesToAllReplicas = view.isShared(flagSet: flagSet)
       let effect: String
@@ -70,13 +97,10 @@ struct LeaderElectDisabled: Rule {
         effect = "the replica on \(replica.name) is active alongside the elected leader"
       }
 
-      var violation = Violation(
-        "leader election is disabled, so \(effect)", of: invocation.component.program, at: span)
+      guard var violation = violation(of: view.election(of: invocation), effect: effect) else {
+        continue
+      }
       violation.grade = replicas.count == 1 ? Self.singleReplicaGrade : nil
-      violation.subject = ElectingComponent.subject(of: invocation)
-      violation.setFix(
-        "set --\(LeaderElection.electFlag) to true", safety: .safe,
-        [.setFlag(flagSet: flagSet, name: LeaderElection.electFlag, value: "true")])
       violations.append(violation)
     }
     return violations

@@ -4,7 +4,7 @@ import Syntax
 
 struct LeaderElectDurationsDiffer: Rule {
   static let about = RuleMetadata(
-    name: "leader-elect-durations-differ", category: .leaderElection, grades: [.warning],
+    name: "leader-elect-durations-differ", category: .leaderElection, grades: [.weakness],
     summary: "Replicas of a component have different lease durations.",
     rationale: """
       Up to Kubernetes 1.26, a standby waits for its own lease duration, so a standby with a \

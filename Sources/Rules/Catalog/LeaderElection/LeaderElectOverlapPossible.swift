@@ -7,7 +7,7 @@ struct LeaderElectOverlapPossible: Rule {
 
   static let about = RuleMetadata(
     name: "leader-elect-overlap-possible", category: .leaderElection,
-    grades: [.warning.only("the margin is negative"), zeroMarginGrade],
+    grades: [.weakness.only("the margin is negative"), zeroMarginGrade],
     summary: "The lease timings allow a standby to take over while the old leader is still active.",
     rationale: """
       After its last renewal, a leader can take up to the renew deadline plus the retry period to \

@@ -2,13 +2,12 @@ import ClusterModel
 import Syntax
 
 struct ControlPlaneEndpointIsANode: Rule {
-  private static let withoutSpecGrade = Grade.warning.only("without a haplan spec")
   private static let nodeLocal = Grade.warning.only("if nodes use node-local load balancing")
   private static let kubesprayDefault = Grade.warningInProd.only("if kubespray chose the endpoint")
 
   static let about = RuleMetadata(
     name: "control-plane-endpoint-is-a-node", category: .loadBalancer,
-    grades: [.error.only("in a haplan spec"), withoutSpecGrade, nodeLocal, kubesprayDefault],
+    grades: [.error, nodeLocal, kubesprayDefault],
     summary: "The control-plane endpoint is the address of a single node.",
     rationale: """
       If the endpoint is one node's own address, every kubelet and client connects to that node. \
@@ -59,14 +58,11 @@ struct ControlPlaneEndpointIsANode: Rule {
       installer?.sharedAddressStep(hasNodeLocalBalancing: isLocal)
       ?? "point the endpoint at a load balancer or VIP"
     violation.subject = HostName.addressKey(endpoint.value)
-    let own = cluster.formats.contains(.haplan) ? nil : Self.withoutSpecGrade
     // Without a load balancer, kubespray writes the first node's address into the kubeadm config.
     let isDefault =
       cluster.installer == .kubespray && cluster.formats.contains(.kubeadm) && index == 0
     if isBesides {
       violation.grade = isDefault ? Self.kubesprayDefault : Self.nodeLocal
-    } else {
-      violation.grade = own
     }
     return [violation]
   }

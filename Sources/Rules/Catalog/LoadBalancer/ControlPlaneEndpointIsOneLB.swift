@@ -3,7 +3,7 @@ import Syntax
 
 struct ControlPlaneEndpointIsOneLB: Rule {
   static let about = RuleMetadata(
-    name: "control-plane-endpoint-is-one-lb", category: .loadBalancer, grades: [.warning],
+    name: "control-plane-endpoint-is-one-lb", category: .loadBalancer, grades: [.error],
     summary: "The control-plane endpoint is the address of one of several load balancers.",
     rationale: """
       Kubelets and clients connect only to the endpoint. If it is one load balancer's own address, the \

@@ -54,7 +54,8 @@ struct ControlPlaneEndpointMissing: Rule {
     var violation = Violation(
       "controlPlaneEndpoint is not set, so kubeadm can set up only 1 of "
         + "\(cluster.apiServers.count) control-plane nodes", at: place)
-    violation.isInTemplate = place == cluster.stated.kubeadmTemplateWithoutEndpoint
+    // A variable or a task that haplan does not evaluate may still set the endpoint.
+    violation.isUnconfirmed = place == cluster.stated.kubeadmTemplateWithoutEndpoint
     violation.basis = cluster.controlPlaneBasis
     violation.help = "set controlPlaneEndpoint to the DNS name or address of a load balancer or VIP"
     return [violation]

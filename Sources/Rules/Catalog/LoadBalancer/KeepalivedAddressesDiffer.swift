@@ -3,7 +3,7 @@ import Syntax
 
 struct KeepalivedAddressesDiffer: Rule {
   static let about = RuleMetadata(
-    name: "keepalived-addresses-differ", category: .loadBalancer, grades: [.warning],
+    name: "keepalived-addresses-differ", category: .loadBalancer, grades: [.weakness],
     summary: "keepalived peers list different virtual IPs.",
     rationale: """
       A virtual IP that only one peer lists disappears when another peer becomes MASTER. Depending on \
@@ -38,6 +38,8 @@ struct KeepalivedAddressesDiffer: Rule {
               + "VIP cannot fail over", at: address.span)
           violation.related = [.init("missing on \(peer.name)", at: peer.instance.name.span)]
           violation.help = "list the same addresses in virtual_ipaddress on all peers"
+          // Another address may serve something other than the API.
+          violation.isUnconfirmed = HostName.key(address.value) != group.address
           return violation
         }
       }

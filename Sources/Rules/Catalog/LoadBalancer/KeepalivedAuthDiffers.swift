@@ -3,7 +3,7 @@ import Syntax
 
 struct KeepalivedAuthDiffers: Rule {
   static let about = RuleMetadata(
-    name: "keepalived-auth-differs", category: .loadBalancer, grades: [.warning],
+    name: "keepalived-auth-differs", category: .loadBalancer, grades: [.weakness],
     summary: "keepalived peers use different authentication or advertisement intervals.",
     rationale: """
       keepalived drops advertisements with a different password and, in VRRP version 2, those with a \

@@ -3,7 +3,7 @@ import Syntax
 
 struct KeepalivedRouterIDMismatch: Rule {
   static let about = RuleMetadata(
-    name: "keepalived-router-id-mismatch", category: .loadBalancer, grades: [.warning],
+    name: "keepalived-router-id-mismatch", category: .loadBalancer, grades: [.weakness],
     summary: "keepalived peers use different virtual_router_id values, or two groups share one.",
     rationale: """
       keepalived ignores advertisements with a different virtual_router_id. Each machine then treats \
@@ -80,6 +80,8 @@ struct KeepalivedRouterIDMismatch: Rule {
         "VIPs \(group.address) and \(other.group.address) share virtual_router_id \(id), so only one "
           + "of them is assigned", at: span)
       violation.label = "already in use"
+      // The addresses do not show whether the VIPs are in one layer 2 network.
+      violation.isUnconfirmed = true
       violation.related = [.init("used here for \(other.group.address)", at: other.span)]
       violation.help = "use a unique virtual_router_id for each VIP, or correct the mistyped VIP"
       return violation

@@ -3,7 +3,7 @@ import Syntax
 
 struct KeepalivedScriptMissing: Rule {
   static let about = RuleMetadata(
-    name: "keepalived-script-missing", category: .loadBalancer, grades: [.warning],
+    name: "keepalived-script-missing", category: .loadBalancer, grades: [.weakness],
     summary: "keepalived does not monitor the service behind its virtual IP.",
     rationale: """
       Without a health check, keepalived moves the virtual IP only when the whole machine fails. If \

@@ -2,8 +2,11 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedUnicastPeersIncomplete: Rule {
+  private static let ownAddressGrade = Grade.warning.only("a machine lists itself")
+
   static let about = RuleMetadata(
-    name: "keepalived-unicast-peers-incomplete", category: .loadBalancer, grades: [.warning],
+    name: "keepalived-unicast-peers-incomplete", category: .loadBalancer,
+    grades: [.weakness, ownAddressGrade],
     summary: "A keepalived unicast_peer list does not match the other machines in the group.",
     rationale: """
       With unicast_peer, advertisements reach only the listed machines, and only if those use unicast \
@@ -67,6 +70,7 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
       var violation = Violation("\(member.name) lists itself in unicast_peer", at: entry.span)
       violation.related = [.init("\(member.name)'s own address", at: own.span)]
       violation.help = "list only the other machines in unicast_peer"
+      violation.grade = Self.ownAddressGrade
       found.append(violation)
     }
     let missing = group.members.compactMap { other -> (String, Located<String>)? in

@@ -3,7 +3,7 @@ import Syntax
 
 struct KeepalivedWeightIneffective: Rule {
   static let about = RuleMetadata(
-    name: "keepalived-weight-ineffective", category: .loadBalancer, grades: [.warning],
+    name: "keepalived-weight-ineffective", category: .loadBalancer, grades: [.weakness],
     summary: "A failed keepalived check does not move the virtual IP.",
     rationale: """
       A script's weight only adjusts the priority. The virtual IP stays on a machine whose proxy has \

@@ -3,7 +3,7 @@ import Syntax
 
 struct KubeVIPLeaseThroughVIP: Rule {
   static let about = RuleMetadata(
-    name: "kube-vip-lease-through-vip", category: .loadBalancer, grades: [.alwaysWarning],
+    name: "kube-vip-lease-through-vip", category: .loadBalancer, grades: [.mistake],
     summary: "kube-vip requests its lease through the VIP that the lease controls.",
     rationale: """
       kube-vip takes the VIP only after it has acquired a lease from the API server. If it reaches the \

@@ -3,7 +3,7 @@ import Syntax
 
 struct KubeVIPOnWrongNodes: Rule {
   static let about = RuleMetadata(
-    name: "kube-vip-on-wrong-nodes", category: .loadBalancer, grades: [.warning],
+    name: "kube-vip-on-wrong-nodes", category: .loadBalancer, grades: [.weakness],
     summary: "The kube-vip DaemonSet runs on workers, or on no control-plane node.",
     rationale: """
       Any node that runs kube-vip can hold the control-plane VIP. A worker has no API server, so \

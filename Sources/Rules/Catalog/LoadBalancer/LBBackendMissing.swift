@@ -7,7 +7,7 @@ struct LBBackendMissing: Rule {
     "if no load balancer routes to any API server")
 
   static let about = RuleMetadata(
-    name: "lb-backend-missing", category: .loadBalancer, grades: [.warning, noBackendsGrade],
+    name: "lb-backend-missing", category: .loadBalancer, grades: [.error, noBackendsGrade],
     summary: "An API server is missing from a load balancer's backends.",
     rationale: """
       An API server that no load balancer routes to adds no redundancy for clients. A cluster with \
@@ -89,6 +89,7 @@ struct LBBackendMissing: Rule {
       {
         // The name may be a DNS alias, and a fix would then list one API server twice.
         violation.fix = nil
+        violation.isUnconfirmed = true
         violation.help = "\(help) in the backends"
         violation.notes = [StrayNames.note(strayNames, owner: "node")]
       } else if missing.count == cluster.apiServers.count,
@@ -118,6 +119,7 @@ struct LBBackendMissing: Rule {
         + (isInferred ? "" : ": \(names) \(verb) missing"), at: list)
     violation.label = "does not route to \(names)"
     violation.subject = balancer.name
+    violation.dependsOnNodeCount = left > 0
     violation.risk = Risk(
       names: isInferred ? [] : missing.map { cluster.apiServers[$0].name }, extent: missing.count)
     let disabled = backends.filter { backend in

@@ -4,17 +4,19 @@ import Syntax
 struct LBOutOfReach: Rule {
   private static let unknownHolderGrade = Grade.warning.only(
     "if no known machine serves the endpoint")
-  private static let closed = Grade.warning.only("if only some backends are wrong")
+  private static let closed = Grade.weakness.only("if only some backends are wrong")
   private static let unknownBackendGrade = Grade.warning.only(
     "if the backends may be other proxies")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
-  private static let offPath = Grade.warning.only(
+  private static let offPath = Grade.weakness.only(
     "if clients bypass it, or its VIP is in another network")
 
   static let about = RuleMetadata(
     name: "lb-out-of-reach", category: .loadBalancer,
-    grades: [.error, unknownHolderGrade, closed, unknownBackendGrade, offPath, shut],
+    grades: [
+      .error, unknownHolderGrade, closed, unknownBackendGrade, offPath, shut,
+    ],
     summary: "A load balancer listens on, or routes to, the wrong address or port.",
     rationale: """
       Clients connect to the address and port in controlPlaneEndpoint. A load balancer receives none of \
@@ -68,6 +70,11 @@ struct LBOutOfReach: Rule {
         violation.label = "listens here"
         violation.related = [.init("clients connect here", at: endpoint.span)]
         violation.help = "bind the endpoint's port on all addresses"
+        // Servers may join through another frontend than that of the API.
+        violation.isUnconfirmed = view.cluster.stated.clients.contains { client in
+          client.kind == .joiningServer
+            && client.servers.contains { $0.span.overlaps(endpoint.span) }
+        }
         return violation
       }
   }
@@ -123,6 +130,7 @@ struct LBOutOfReach: Rule {
       violation.help =
         "change the backend port to \(port.value) for every node that was set up with that port"
       violation.grade = Self.closed
+      violation.isUnconfirmed = true
       return violation
     }
   }
@@ -188,6 +196,7 @@ struct LBOutOfReach: Rule {
       "\(balancer) routes to \(backend.text.value), but all other backends use port \(wanted)",
       at: backend.text.span)
     violation.grade = Self.closed
+    violation.isUnconfirmed = true
     violation.help = "change the backend port to \(wanted)"
     violation.related = odd.dropFirst().map { .init("also here", at: $0.backend.text.span) }
     let places = odd.compactMap { view.place(ofPort: port, at: $0.backend.text.span) }

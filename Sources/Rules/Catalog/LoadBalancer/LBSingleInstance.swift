@@ -72,14 +72,17 @@ struct LBSingleInstance: Rule {
       violation.basis = .seen
     }
     // Ansible and Terraform may manage only some of the load balancers.
-    if cluster.formats.contains(.ansibleInventory) || cluster.formats.contains(.terraform) {
+    let isProvisioned =
+      cluster.formats.contains(.ansibleInventory) || cluster.formats.contains(.terraform)
+    if isProvisioned {
       violation.basis = .seen
       violation.notes = [
         "if there are others, list them as `load-balancers` under `clusters` in .haplan.yaml"
       ]
     }
-    // kind creates its load balancer automatically.
-    violation.concernsDefaultValue = cluster.formats.contains(.kind)
+    // A declared kube-vip stands for any number of nodes, whereas a count confirms this one.
+    let declared = cluster.stated.declaration?.balancers?.value
+    if declared?.allSatisfy({ $0.kind != .kubeVIP }) == true { violation.basis = .stated }
     return [violation]
   }
 }

@@ -4,7 +4,8 @@ import Syntax
 
 struct VIPIgnoresAPIServer: Rule {
   static let about = RuleMetadata(
-    name: "vip-ignores-api-server", category: .loadBalancer, grades: [.warningInProd],
+    name: "vip-ignores-api-server", category: .loadBalancer,
+    grades: [.warningInProd],
     summary: "kube-vip or Talos keeps the VIP on a node whose API server has stopped.",
     rationale: """
       A VIP without a proxy leads only to the API server of the node that holds it. It moves when \

@@ -7,7 +7,7 @@ struct EtcdEvenMemberCount: Rule {
     "OpenShift, which supports 4 control-plane nodes")
 
   static let about = RuleMetadata(
-    name: "etcd-even-member-count", category: .quorum, grades: [.warning, openShiftGrade],
+    name: "etcd-even-member-count", category: .quorum, grades: [.weakness, openShiftGrade],
     summary: "etcd has an even number of voting members, which adds no fault tolerance.",
     rationale: """
       Quorum is a majority of the voting members. Four members need 3 for quorum and tolerate 1 \
@@ -30,7 +30,7 @@ struct EtcdEvenMemberCount: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.checkEachEtcdCluster { etcd in
+    view.checkEachEtcdCluster(basis: view.basisOfEvenCount) { etcd in
       // This is true only for 4 or more voting members. etcd-two-members reports 2.
       guard etcd.hasEvenMemberCount else { return [] }
 
@@ -48,6 +48,7 @@ struct EtcdEvenMemberCount: Rule {
         "run \(count + 1) members to tolerate \(toleranceWithOneMore) failures, "
           + "or scale down to \(count - 1)")
 
+      violation.notes = view.notesOnListedMembers(of: etcd)
       // OpenShift supports 4 control-plane nodes by design, so the finding is only advice there.
       let isFourMemberOpenShift = !view.cluster.needsOddMemberCount(etcd)
       if isFourMemberOpenShift {
@@ -55,5 +56,15 @@ struct EtcdEvenMemberCount: Rule {
       }
       return [violation]
     }
+  }
+
+  /// Returns the other way to an odd count, given a fix that adds or removes members.
+  static func alternative(toChanging etcd: EtcdCluster, into fixed: EtcdCluster) -> String? {
+    guard etcd.hasEvenMemberCount else { return nil }
+
+    let count = etcd.voters.count
+    return fixed.voters.count < count
+      ? "add one, so that \(count + 1) members tolerate \(count / 2) failures"
+      : "scale down to \(count - 1) members"
   }
 }

@@ -2,13 +2,14 @@ import ClusterModel
 import Syntax
 
 struct EtcdLearnerCounted: Rule {
-  private static let noToleranceGrade = Grade.error.only("the voting members tolerate no failures")
+  private static let blockedJoinGrade = Grade.warning.only(
+    "a learner only keeps others from joining")
   /// etcd's `DefaultMaxLearners` (server/etcdserver/api/membership/cluster_opts.go). The limit is
   /// not configurable before 3.6.
   private static let defaultMaxLearners = 1
 
   static let about = RuleMetadata(
-    name: "etcd-learner-counted", category: .quorum, grades: [.warning, noToleranceGrade],
+    name: "etcd-learner-counted", category: .quorum, grades: [.error, blockedJoinGrade],
     summary: "An etcd learner has not been promoted, which reduces fault tolerance.",
     rationale: """
       A learner replicates data but does not vote. It is meant to be promoted within minutes of \
@@ -72,7 +73,7 @@ struct EtcdLearnerCounted: Rule {
     violation.label = "learners do not vote"
     violation.subject = etcd.subject
     // With one voting member, the finding is about the blocked join rather than lost tolerance.
-    if etcd.tolerance == 0, voterCount > 1 { violation.grade = Self.noToleranceGrade }
+    if voterCount == 1 { violation.grade = Self.blockedJoinGrade }
 
     let promoteCommand = "etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))"
     violation.help =
@@ -128,6 +129,7 @@ struct EtcdLearnerCounted: Rule {
       "\(learners.count) learners exceed the limit of \(limit)", of: etcd.title,
       at: lastLearner.span)
     violation.help = "promote each learner before adding the next"
+    violation.grade = Self.blockedJoinGrade
     violation.subject = "\(etcd.subject) learners"
     return violation
   }

@@ -1,14 +1,9 @@
 import ClusterModel
 
 struct EtcdSingleMember: Rule {
-  private static let inSpecGrade = Grade(
-    "in a haplan spec", lab: .note, standard: .warning, prod: .error)
-  private static let sharedMemberGrade = Grade.error.only(
-    "two or more API servers share the member")
-
   static let about = RuleMetadata(
     name: "etcd-single-member", category: .quorum,
-    grades: [.warning, inSpecGrade, sharedMemberGrade],
+    grades: [.error],
     summary: "etcd has a single member, which is a single point of failure.",
     rationale: """
       If the only member goes down, nothing can be written or scheduled. If its disk is lost, so \
@@ -57,8 +52,7 @@ struct EtcdSingleMember: Rule {
     return [firstViolation] + otherViolations
   }
 
-  /// Reports a cluster with one voting member. The grade depends on whether the rest of the input
-  /// suggests that the control plane is meant to be highly available.
+  /// Reports a cluster with one voting member.
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
     // The count is 0 if the input may not show every API server.
     let serverCount = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
@@ -80,12 +74,6 @@ struct EtcdSingleMember: Rule {
     // Topology advice would replace the help, which is specific to MicroK8s if it uses dqlite.
     violation.concernsTopology = !view.cluster.usesDqlite
 
-    if serverCount > 1 {
-      violation.grade = Self.sharedMemberGrade
-    } else if view.cluster.formats.contains(.haplan) {
-      // Installers default to one machine, but a spec shows that the team intends to run just one.
-      violation.grade = Self.inSpecGrade
-    }
     // The basis records whether the member count was stated, or only inferred from the input.
     violation.basis = etcd.basis
     violation.subject = etcd.subject

@@ -3,11 +3,10 @@ import FaultTolerance
 import Syntax
 
 struct EtcdStaleMember: Rule {
-  private static let noToleranceGrade = Grade.error.only(
-    "the remaining members tolerate no failures")
+  private static let learnerGrade = Grade.warning.only("the member is a learner")
 
   static let about = RuleMetadata(
-    name: "etcd-stale-member", category: .quorum, grades: [.warning, noToleranceGrade],
+    name: "etcd-stale-member", category: .quorum, grades: [.error, learnerGrade],
     summary: "An etcd member never started, or its machine no longer exists.",
     rationale: """
       A member that never started, or whose machine is gone, still counts toward quorum, so the \
@@ -90,7 +89,9 @@ struct EtcdStaleMember: Rule {
     var violation = Violation("\(title)\(idSuffix) \(fault), and \(effect)", at: member.span)
 
     // A learner does not count toward quorum, so a stale one costs no fault tolerance.
-    if !member.isLearner {
+    if member.isLearner {
+      violation.grade = Self.learnerGrade
+    } else {
       let voterCount = etcd.voters.count
       let runningVoterCount = voterCount - staleVoterCount
       violation.notes = [
@@ -98,8 +99,6 @@ struct EtcdStaleMember: Rule {
           + "and only \(max(0, runningVoterCount)) can be running"
       ]
 
-      let toleratesNoFailure = runningVoterCount <= etcd.quorum
-      if toleratesNoFailure { violation.grade = Self.noToleranceGrade }
     }
 
     let removal = removalCommand(for: member)

@@ -40,7 +40,7 @@ struct EtcdTwoMembers: Rule {
     // `TwoNodeScalingStrategy`).
     guard view.cluster.stated.fencing == nil else { return [] }
 
-    return view.checkEachEtcdCluster { etcd in
+    return view.checkEachEtcdCluster(basis: view.basisOfEvenCount) { etcd in
       guard etcd.voters.count == 2 else { return [] }
 
       var violation = Violation(
@@ -48,6 +48,8 @@ struct EtcdTwoMembers: Rule {
           + (view.outageScope(of: etcd) ?? ""),
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
+
+      violation.notes = view.notesOnListedMembers(of: etcd)
 
       // With the basis `.seen`, the input shows two members, but may not show all of them.
       let mayHaveMoreMembers = etcd.basis == .seen

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct ServersJoinNobody: Rule {
-  private static let etcdMembersGrade = Grade.alwaysWarning.only(
+  private static let etcdMembersGrade = Grade.mistake.only(
     "etcd members that each bootstrap alone")
   private static let wrongJoinAddressGrade = Grade.refused.only("a server has a wrong join address")
   private static let rke2JoinPort = 9345
@@ -11,7 +11,7 @@ struct ServersJoinNobody: Rule {
 
   static let about = RuleMetadata(
     name: "servers-join-nobody", category: .quorum,
-    grades: [.warning, etcdMembersGrade, wrongJoinAddressGrade],
+    grades: [.error, etcdMembersGrade, wrongJoinAddressGrade],
     summary: "Servers or etcd members do not form a single cluster.",
     rationale: """
       The first server initializes the cluster and the others join it. A server that initializes \
@@ -285,6 +285,8 @@ struct ServersJoinNobody: Rule {
       serversLackingOption > 1
       ? "start only the first server with \(option), and join the others to it"
       : "start \(server.machine) with \(option), unless other servers have already joined it"
+    // The option matters only for the first start, and may have been removed since.
+    violation.isUnconfirmed = serversLackingOption < 2
     return violation
   }
 

@@ -3,10 +3,12 @@ import FaultTolerance
 import Syntax
 
 struct ComponentDown: Rule {
+  private static let noMarginGrade = Grade.mistake.only("no further failure is tolerated")
   private static let outageGrade = Grade.refused.only("a control-plane service is down")
 
   static let about = RuleMetadata(
-    name: "component-down", category: .recovery, grades: [.alwaysWarning, outageGrade],
+    name: "component-down", category: .recovery,
+    grades: [.alwaysWarning, noMarginGrade, outageGrade],
     summary: "A control-plane machine or component of a running cluster is down.",
     rationale: """
       The designed fault tolerance holds only while everything is up. A failed etcd member still \
@@ -59,7 +61,9 @@ struct ComponentDown: Rule {
     violation.related = failures.dropFirst().uniqued(by: \.span).filter { $0.span != first.span }
       .prefix(4).map { .init($0.reason, at: $0.span) }
     violation.notes = cluster.movedNodes.filter { !moved.contains($0.node) }.map(\.clause)
-    if case .down = margin, !mayBeStarting(view) { violation.grade = Self.outageGrade }
+    if view.assessment.isEndangered { violation.grade = Self.noMarginGrade }
+    if case .down = margin { violation.grade = Self.outageGrade }
+    violation.isUnconfirmed = mayBeStarting(view)
     return [violation]
   }
 

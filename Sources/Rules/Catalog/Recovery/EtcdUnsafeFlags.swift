@@ -2,8 +2,10 @@ import ClusterModel
 import Syntax
 
 struct EtcdUnsafeFlags: Rule {
+  private static let resetGrade = Grade.weakness.only("--force-new-cluster with several members")
+
   static let about = RuleMetadata(
-    name: "etcd-unsafe-flags", category: .recovery, grades: [.warning],
+    name: "etcd-unsafe-flags", category: .recovery, grades: [.warning, resetGrade],
     summary: "etcd runs with a flag that is meant only for one-time recovery or testing.",
     rationale: """
       --force-new-cluster creates a single-member cluster on every start, so the next restart drops all \
@@ -52,6 +54,9 @@ struct EtcdUnsafeFlags: Rule {
     else { return nil }
     var violation = Violation(
       "--\(unsafe.name) \(unsafe.effect)", of: view.title(ofFlagSet: set), at: flag.valueSpan)
+    if unsafe.name == "force-new-cluster", view.cluster.etcd.voters.count > 1 {
+      violation.grade = Self.resetGrade
+    }
     violation.setFix(
       "remove --\(unsafe.name)", safety: .unsafe,
       [.removeFlag(flagSet: set, name: unsafe.name)])

@@ -3,12 +3,10 @@ import FaultTolerance
 import Syntax
 
 struct RequirementLevelUnknown: Rule {
-  private static let misspelledGrade = Grade.refused.only(
-    "the name is not a known failure-domain type")
 
   static let about = RuleMetadata(
     name: "requirement-level-unknown", category: .requirements,
-    grades: [.alwaysWarning, misspelledGrade],
+    grades: [.unverified],
     summary: "A requirement cannot be checked because failure domains or assumptions are missing.",
     rationale: """
       A zone requirement can be checked only if the zone of each machine is known. If no node, etcd \
@@ -76,7 +74,6 @@ struct RequirementLevelUnknown: Rule {
         + (meant.map { "; did you mean \"\($0)\"?" } ?? ""), ofRequirementAt: entry.span)
     violation.help =
       meant.map { "write `\($0)` instead of `\(entry.level)`" } ?? help(entry.level, view.cluster)
-    violation.grade = Self.misspelledGrade
     return violation
   }
 

@@ -3,13 +3,8 @@ import FaultTolerance
 import Syntax
 
 struct RequirementUnproven: Rule {
-  /// Another rule reports the cause, so this is silent unless the user sets a severity.
-  private static let repeatedGrade = Grade(
-    "another finding reports the cause, such as a key that was not understood", lab: nil,
-    standard: nil, prod: nil)
-
   static let about = RuleMetadata(
-    name: "requirement-unproven", category: .requirements, grades: [.alwaysWarning, repeatedGrade],
+    name: "requirement-unproven", category: .requirements, grades: [.unverified],
     summary: "A requirement can be neither confirmed nor refuted, because a fact is missing.",
     rationale: """
       A requirement that was not verified must not look like one that is met. For example, two \
@@ -86,14 +81,8 @@ struct RequirementUnproven: Rule {
       return violation
     // requirement-level-unknown reports missing failure rates.
     case .survive, .maintenance, .availability: return nil
-    case .unread(let key):
-      var violation = view.violation(
-        "requirement `\(key)` cannot be proven: it was not understood",
-        ofRequirementAt: outcome.span)
-      violation.help =
-        "correct the requirement; `haplan explain spec.requirements` lists the valid forms"
-      violation.grade = Self.repeatedGrade
-      return violation
+    // description-key-unread reports these.
+    case .unread: return nil
     }
   }
 
@@ -119,7 +108,11 @@ struct RequirementUnproven: Rule {
   private func takeover(_ limit: Located<Int64>, known: [Component: Double], _ view: ClusterView)
     -> Violation?
   {
-    guard let component = Component.electing.first(where: { known[$0] == nil }) else { return nil }
+    // The startup error is the finding.
+    let failsToStart =
+      view.cluster.hasStartupFailure && view.assessment.status(of: .controlPlane) == .down
+    guard !failsToStart, let component = Component.electing.first(where: { known[$0] == nil })
+    else { return nil }
     let program = component.program
     let isAlone =
       view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1
@@ -139,7 +132,6 @@ struct RequirementUnproven: Rule {
       "takeover requirement of \(GoDuration.format(limit.value)) cannot be proven: \(reason)",
       ofRequirementAt: limit.span)
     violation.help = help
-    if view.assessment.status(of: .controlPlane) == .down { violation.grade = Self.repeatedGrade }
     return violation
   }
 

@@ -2,7 +2,7 @@
 struct ExpiredSuppression: Rule {
   static let about = RuleMetadata(
     name: "expired-suppression", category: .suppression,
-    grades: [.alwaysWarning],
+    grades: [.unverified],
     summary: "A suppression is past its `until=` date.",
     rationale: """
       The date was a deadline for fixing the problem. After that date the finding is reported again, \
