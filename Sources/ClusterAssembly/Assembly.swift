@@ -20,6 +20,8 @@ package struct Assembly {
     /// The scanned files that no format recognized.
     package var otherFiles: [SourceFile] = []
     package var attachments: [Attachment] = []
+    /// The settings that files mention but no document has, by the name of their cluster.
+    package var unreadSettings: [String: [UnreadSetting]] = [:]
     /// Calls a function for each index below a count, and may do so in parallel.
     package var map: (Int, @escaping @Sendable (Int) -> Cluster) -> [Cluster] = { (0..<$0).map($1) }
 
@@ -88,8 +90,11 @@ package struct Assembly {
     of candidates: [Candidate], named names: [Names], _ options: Options,
     _ file: @escaping @Sendable (FileID) -> SourceFile?
   ) -> [Group] {
-    let merged = candidates.map {
-      CommonFiles.applyingSharedFiles(RepeatedOutputs.latest($0.documents).placingKubeadmCommands)
+    let merged = zip(candidates, names).map { candidate, names in
+      CommonFiles.applyingSharedFiles(
+        RepeatedOutputs.latest(candidate.documents).placingKubeadmCommands
+      )
+      .adding(options.unreadSettings[names.name.text] ?? [])
     }
     let assumed = options.controlPlanes
     let models = options.map(merged.count) { index in

@@ -198,10 +198,16 @@ struct FixConflict {
       let isKnown =
         topologyProposal?.topology.map { isKnownByRule(error, before: $0) }
         ?? isKnownByPlace(place, key: key)
-      if isKnown || isRevealedByRepair(error) { return nil }
+      // A requirement that was not met is no worse for being unproven.
+      let wasUnmet =
+        error.rule == Catalog.unprovenRequirement.name
+        && oldErrors.contains([error.cluster, Catalog.unmetRequirement.name])
+      if isKnown || wasUnmet || isRevealedByRepair(error) { return nil }
 
+      // A stray argument may be a secret, which its message would quote.
+      let detail = key.rule == Catalog.refusedArgument.name ? "" : " \(place.message)"
       return FixConflict(
-        path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
+        path: key.path, reason: "the fix would cause error[\(key.rule)]\(detail)",
         culprit: topologyProposal?.identity,
         newError: NewError(rule: key.rule, path: key.path, cluster: error.cluster))
     }

@@ -172,7 +172,7 @@ package struct FixVerifier {
 extension Finding {
   /// The fixes with edits that the recommended command has not applied in memory.
   fileprivate var untriedFixes: [FixEdits] {
-    fixes.filter { $0.safety != .suggestion && !$0.edits.isEmpty && $0.title != plannedFix?.title }
+    fixes.filter { $0.safety != .suggestion && !$0.edits.isEmpty && $0.edits != plannedFix?.edits }
   }
 
   /// Removes a fix. `--fix` tries only the first one, so the others go with that, and the help takes its place.

@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import FormatSupport
 internal import HaplanFormats
 package import Syntax
 
@@ -8,6 +9,16 @@ package struct ClusterEntry: Sendable {
     .text(example: "masters"), .list(of: .text(example: "masters"), atLeast: 1),
   ])
   private static let count = Shape.integer(1...AssumedMachines.most)
+
+  private static let flagsShape = Shape.object(
+    "The flags of each component.",
+    Component.allCases.map { component in
+      let keys = DecidingSetting.flags(of: component).map {
+        ObjectShape.Key($0.flag, .scalar, "The value of --\($0.flag).")
+      }
+      let about = "The flags of \(component.program)."
+      return .init(component.specKey, .object(about, keys), about)
+    })
 
   static let shape = Shape.object(
     "A cluster that consists of exactly these files.",
@@ -34,6 +45,13 @@ package struct ClusterEntry: Sendable {
         "All load balancers in front of the API servers, as in a spec's `loadBalancers`. "
           + "Without a count, they are those in the files.",
         example: "{count: 2, kind: haproxy, vip: 10.72.0.1}"),
+      .init(
+        "flags", flagsShape,
+        "The values that run, for the flags that a file sets in a form that haplan does not read.",
+        example: "{scheduler: {leader-elect-lease-duration: 90s}}"),
+      .init(
+        "datastore", .text(example: "postgres"),
+        "The datastore of k3s or RKE2: `etcd` if it is embedded, or else the database."),
     ] + Policy.keys)
 
   package let name: Located<String>
@@ -46,6 +64,8 @@ package struct ClusterEntry: Sendable {
   private var balancers: Located<[LoadBalancerFact]>?
   private var confirmedBalancers: Located<String?>?
   private var confirmsCount = false
+  private var flags: [(component: Component, name: Located<String>, value: Located<String>)] = []
+  private let datastore: Located<String>?
   /// The keys other than the policy's, each as one line of YAML.
   let lines: [String]
 
@@ -60,10 +80,17 @@ package struct ClusterEntry: Sendable {
     controlPlaneGroups = texts("control-plane-group")
     etcdGroups = texts("etcd-group")
     endpoint = texts("endpoint").first
+    datastore = texts("datastore").first?.map(DatastoreName.of)
+    for component in Component.allCases {
+      for (name, value) in (entry["flags"]?[component.specKey]).entries {
+        flags.append(
+          (component, Located(name.text, name.valueSpan), Located(value.text, value.valueSpan)))
+      }
+    }
     policy = Policy(entry, problems: &problems)
     lines = [
       "name", "paths", "control-plane-group", "etcd-group", "control-planes", "endpoint",
-      "load-balancers",
+      "load-balancers", "flags", "datastore",
     ]
     .compactMap { key in entry[key].map { "\(key): \(Policy.flowText($0))" } }
     if let endpoint, endpoint.value.contains(where: { $0 == "/" || $0.isWhitespace }) {
@@ -114,6 +141,17 @@ package struct ClusterEntry: Sendable {
     declaration.machines = machines.map(moved)
     declaration.endpoint = endpoint.map(moved)
     declaration.balancers = balancers.map(moved)?.map { $0.map(balancer) }
+    declaration.datastore = datastore.map(moved)
+    declaration.flags = flags.grouped(by: \.component).map { written in
+      let flags = written.map { _, name, value in
+        Flag(
+          name: name.value, value: .text(value.value), nameSpan: place(name.span),
+          valueSpan: place(value.span), entrySpan: place(name.span.union(value.span)))
+      }
+      return FlagSet(
+        component: written[0].component, flags: flags, style: .derived, anchor: flags[0].nameSpan,
+        format: .haplan)
+    }
     declaration.confirmsCount = confirmsCount
     declaration.confirmedBalancers = confirmedBalancers.map(moved)
     declaration.namesGroup = !controlPlaneGroups.isEmpty

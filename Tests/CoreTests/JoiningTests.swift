@@ -29,7 +29,7 @@ import Testing
     ),
     ([starts, starts], "on every server except the first\nalso starts a cluster"),
     ([starts, starts, starts], "m1, m2 and 1 more each start"),
-    (["", joins], "start m1 with cluster-init, unless other servers have already joined it"),
+
     ([starts, ""], "start m2 with `--server https://m1:6443`"),
     (["\(starts)\ntoken: a", "\(joins)\ntoken: a"], ""),
     (
@@ -42,6 +42,12 @@ import Testing
   ])
   func `exactly one k3s server starts the cluster`(configs: [String], text: String) throws {
     try check(configs).findings(of: Self.rule).expect(text.isEmpty ? "" : Self.error, text: text)
+  }
+
+  @Test func `a first server that others may have joined already is only a warning`() throws {
+    try check(["", Self.joins]).findings(of: Self.rule).expect(
+      "warning[\(Self.rule)]",
+      text: "start m1 with cluster-init, unless other servers have already joined it")
   }
 
   @Test func `of several servers without etcd, only one may get cluster-init`() throws {

@@ -27,7 +27,7 @@ import Testing
     ("13s 10s 2s", "", ""),
 
     // A fraction of a second is dropped from the lease before that comparison.
-    ("11900ms 10s 1500ms", "\(fraction) \(overlap)", "stay active for 500ms"),
+    ("11900ms 10s 1500ms", "\(overlap) \(fraction)", "stay active for 500ms"),
     ("12900ms 10s 2s", "\(noMargin) \(fraction)", "truncated to 12s"),
     ("13500ms 10s 2s", fraction, "truncated to 13s"),
     ("9500ms 10s 2s", leaseTooShort, ""),
@@ -55,18 +55,19 @@ import Testing
   ]
 
   @Test(arguments: timings)
-  func `timings are an error exactly if client-go or the API server rejects them`(
+  func `timings are an error if they are rejected or allow two leaders`(
     flags: String, findings: String, text: String
   ) throws {
     let checked = try Checked(Scheduler.shared(flags), "etcd: stacked")
     let found = checked.findings(in: .leaderElection)
     found.expect(findings, text: text)
-    #expect(
-      checked.assessment.status(of: .scheduling) == (findings.hasPrefix("error") ? .down : .works))
+    let isRejected = findings.hasPrefix("error") && !findings.hasPrefix(Self.overlap)
+    #expect(checked.assessment.status(of: .scheduling) == (isRejected ? .down : .works))
   }
 
   @Test(arguments: [
-    ("12s 10s 2s", overlap), ("30s 9s 3s", "note[leader-elect-too-few-renew-attempts]"),
+    ("12s 10s 2s", "warning[leader-elect-overlap-possible]"),
+    ("30s 9s 3s", "note[leader-elect-too-few-renew-attempts]"),
     ("15s 9999ms 2s", "note[leader-elect-too-few-renew-attempts]"), ("15s 10s 2s", ""),
   ])
   func `production also wants a margin and five attempts`(flags: String, findings: String) throws {

@@ -37,7 +37,7 @@ extension ClusterBuilder {
     }
     // If the nodes were inferred, some of their files may be missing from the input.
     if nodeCountEvidence.basis == .seen || nodeCountEvidence.basis == .assumed { return true }
-    return !layers(of: component, on: nodes[index].name).isEmpty
+    return layers(of: component, on: nodes[index].name).contains { !overridingLayers.contains($0) }
   }
 
   /// Returns the flag sets for a machine in override order. Flags always override a config file.
@@ -47,7 +47,8 @@ extension ClusterBuilder {
         && (flagSets[index].machines.name ?? machine) == machine
     }
     func isAbove(_ index: Int) -> Bool {
-      flagSets[index].machines != .all && flagSets[index].style != .configurationFields
+      overridingLayers.contains(index)
+        || flagSets[index].machines != .all && flagSets[index].style != .configurationFields
     }
     guard own.count > 1 else { return own }
     return own.filter { !isAbove($0) } + own.filter(isAbove)

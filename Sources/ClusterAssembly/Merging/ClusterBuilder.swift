@@ -5,6 +5,8 @@ internal import Syntax
 struct ClusterBuilder {
   let documents: [Document]
   var flagSets: [FlagSet] = []
+  /// The indices of the flag sets that override those of every machine.
+  var overridingLayers = 0..<0
   var machines = MachineTable()
   var nodes: [Node] { machines.nodes }
   /// The members of the main etcd cluster, as the API servers' endpoints can name them.
@@ -73,6 +75,7 @@ struct ClusterBuilder {
     noteNodeConflicts()
     noteFlagConflicts()
     addInstallerLeases()
+    addOverridingFlags()
   }
 
   /// Merges the facts that pass from the documents to the cluster directly.
@@ -343,6 +346,7 @@ extension StatedFacts {
     assumesStackedEtcd = assumesStackedEtcd || other.assumesStackedEtcd
     hasKubeadmSettings = hasKubeadmSettings || other.hasKubeadmSettings
     kubeadmPatches = kubeadmPatches ?? other.kubeadmPatches
+    unreadSettings += other.unreadSettings
     showsLabels = showsLabels || other.showsLabels
     if let more = other.outages { outages = (outages.take() ?? []) + more }
     if !other.workerNames.isEmpty { workerNames.formUnion(other.workerNames) }

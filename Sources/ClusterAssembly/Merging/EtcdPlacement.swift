@@ -38,13 +38,7 @@ extension [Document] {
       guard document.part.stated.guesses.contains(where: { $0.value == .embeddedEtcd }) else {
         return document
       }
-      return document.changed { part in
-        part.topology = nil
-        part.memberList = .partial
-        part.flagSets.removeAll { $0.component == .etcd && $0.style == .derived }
-        part.stated.assumesStackedEtcd = false
-        part.stated.guesses.removeAll { $0.value == .embeddedEtcd }
-      }
+      return document.changed { $0.removeEmbeddedEtcd() }
     }
   }
 

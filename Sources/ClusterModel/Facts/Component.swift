@@ -11,6 +11,16 @@ public enum Component: String, CaseIterable, Hashable, Sendable, Comparable {
   /// The name of the executable, which findings also use.
   public var program: String { rawValue }
 
+  /// The component's key in a spec and in `.haplan.yaml`.
+  public var specKey: String {
+    switch self {
+    case .apiServer: "apiServer"
+    case .controllerManager: "controllerManager"
+    case .scheduler: "scheduler"
+    case .etcd: "etcd"
+    }
+  }
+
   /// Whether the component elects a leader by a lease (client-go tools/leaderelection).
   public var electsLeader: Bool { self == .controllerManager || self == .scheduler }
 

@@ -9,6 +9,10 @@ public struct Declaration: Sendable {
   public var endpoint: Located<String>?
   /// The complete list of load balancers.
   public var balancers: Located<[LoadBalancerFact]>?
+  /// The deciding flags that the components run with, whatever the files say.
+  public var flags: [FlagSet] = []
+  /// The datastore of k3s or RKE2, which is `etcd` if it is embedded.
+  public var datastore: Located<String>?
   /// Whether the entry says `control-planes: found`, which confirms the count in the files.
   public var confirmsCount = false
   /// A `load-balancers` entry without a count, which confirms those in the files and may give their VIP.

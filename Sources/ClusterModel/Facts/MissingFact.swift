@@ -39,6 +39,8 @@ public struct MissingFact: Sendable, Hashable {
     case distributionVersion = "distribution-version"
     /// Whether the VIP leaves a node whose API server has stopped.
     case vipRelease = "vip-release"
+    /// The value of a deciding setting, which a file sets in a form that haplan does not read.
+    case unreadSetting = "unread-setting"
   }
 
   /// The way to let another tool evaluate its own input.
@@ -92,6 +94,9 @@ public struct MissingFact: Sendable, Hashable {
   public init(unevaluated topic: Topic, _ message: String, at span: Span, evaluation: Evaluation) {
     self.init(unevaluated: topic.rawValue, message, at: span, evaluation: evaluation)
   }
+
+  /// Returns whether two facts are the same one, which several machines may report.
+  public func isSameFact(as other: MissingFact) -> Bool { fact == other.fact }
 
   /// Whether the fact is about the machines' failure domains.
   public var isAboutDomains: Bool { topic == .failureDomains }

@@ -86,6 +86,12 @@ public struct StatedFacts: Sendable {
   public var flagSections: [Located<FlagSection>] = []
   /// The directory of the patches that kubeadm applies to the static pods. haplan does not read them.
   public var kubeadmPatches: String?
+  /// The deciding settings that are unknown, because a file sets them in a form that haplan does not read.
+  public var unreadSettings: [UnreadSetting] = []
+  /// The flags of every patch, including those that a later patch replaces. Only fragments set this.
+  public var patchedFlags: [FlagSet] = []
+  /// The Ansible variables whose values the reader has resolved for each host. Only fragments set this.
+  public var resolvedVariables: [String] = []
   /// The labels of the nodes whose labels the input shows, by node name.
   public var nodeLabels: [String: [String: String]] = [:]
   /// The guesses that the verdict rests on.

@@ -11,12 +11,19 @@ extension ClusterFragment {
     guard let entry, !entry.value.isNull else { return }
     let node = entry.value
     let items = node.kind == .scalar ? [node] : facts.items(node, name) ?? []
+    // A placeholder in place of the name may stand for any flag.
+    let unresolved = items.filter {
+      $0.kind == .scalar && Placeholder.isUnknown(String($0.text.prefix { $0 != "=" }))
+    }
     let flags = items.compactMap { item -> Flag? in
+      if unresolved.contains(where: { $0.span == item.span }) { return nil }
       if item.kind == .scalar { return facts.assignment(item, of: component) }
       facts.report("\(name) must be a list of name=value strings", item.span)
       return nil
     }
     add(flags, of: component, .assignmentList, at: entry.key.span, absence: absence)
+    for item in unresolved { facts.mark(Located(item.text, item.valueSpan)) }
+    addUnresolvedFlags(of: component, in: unresolved.first ?? (node.kind == .scalar ? nil : node))
   }
 }
 

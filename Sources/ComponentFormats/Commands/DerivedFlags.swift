@@ -26,6 +26,32 @@ extension ClusterFragment {
   }
 }
 
+extension ClusterFragment {
+  /// Makes a component's timings unknown, because a placeholder at `span` may stand for any flags.
+  package mutating func addUnresolvedFlags(of component: Component, at span: Span) {
+    let reason = "a placeholder may set it"
+    let flags = DecidingSetting.flags(of: component)
+      .filter { $0.decidesOnlyFailover && $0 != .leaderElection }
+      .map { Flag($0.flag, .unknown(reason), at: span) }
+    guard !flags.isEmpty else { return }
+    flagSets.append(
+      FlagSet(component: component, flags: flags, style: .derived, anchor: span, format: format))
+  }
+
+  /// Makes a component's timings unknown if its whole section is a placeholder.
+  package mutating func addUnresolvedFlags(of component: Component, in section: DataNode?) {
+    guard let section, section.isUnresolved else { return }
+    addUnresolvedFlags(of: component, at: section.span)
+  }
+}
+
+extension DataNode {
+  /// Whether the value is a placeholder or a template expression, with or without quotes.
+  package var isUnresolved: Bool {
+    isTemplateExpression || kind == .scalar && Placeholder.isUnknown(text)
+  }
+}
+
 extension FlagSet {
   /// Returns the flags that an installer sets implicitly, so that the component's own defaults are
   /// not assumed for them. `span` locates the installer's settings, and `perMachine` names the

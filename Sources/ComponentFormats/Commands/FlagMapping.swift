@@ -10,6 +10,7 @@ extension ClusterFragment {
     mapping entry: (key: DataNode, value: DataNode)?, _ name: String, of component: Component,
     by tool: String, _ facts: FactReader
   ) {
+    addUnresolvedFlags(of: component, in: entry?.value)
     guard let entry, let mapping = facts.mapping(entry.value, name) else { return }
     add(
       mapping.entries.compactMap { facts.flag($0.key, $0.value, name) }, of: component,
@@ -40,6 +41,8 @@ extension FactReader {
     let text: Flag.Value
     if value.isNull {
       text = .text("")
+    } else if value.isTemplateExpression {
+      text = flagValue(file.located(value.span.range))
     } else {
       guard let scalar = scalar(value, "\(name).\(key.text)") else { return nil }
       text = flagValue(scalar)

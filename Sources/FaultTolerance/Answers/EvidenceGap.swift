@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 package import Syntax
 
 /// A guess or a missing fact that keeps some requirements from being met.
@@ -27,6 +27,8 @@ package struct EvidenceGap: Sendable {
   /// The imperative that closes the gap.
   package let step: String
   package var span: Span?
+  /// The kind of the missing fact, if the user can provide it like any other of that kind.
+  package var topic: MissingFact.Topic?
 
   private static let inConfig = "under `clusters` in .haplan.yaml"
 }
@@ -109,6 +111,14 @@ extension EvidenceGap {
     }
     reason = "haplan only assumes that \(assumption.text)"
     span = cluster.stated.guesses.first { $0.value == assumption }?.span
+    topic =
+      switch assumption {
+      case .installedOnGroups, .nodesFound: .nodeCount
+      case .membersFound: .members
+      case .allEtcdEndpoints, .noLocalEtcdMember: .etcdEndpoints
+      case .sharedAddress: .vip
+      default: nil
+      }
   }
 
   init(_ doubt: FindingDoubt) {
@@ -140,6 +150,8 @@ extension EvidenceGap {
       return nil
     // These are about a machine or a control plane that is no part of this one.
     case .formerMember, .hostedControlPlane: return nil
+    // The setting is unknown in the model, and so is everything that depends on it.
+    case .unreadSetting: return nil
     // A release changes no tolerance.
     case .distributionVersion: return nil
     case .failureDomains: reach = .domains
@@ -180,7 +192,7 @@ extension EvidenceGap {
     let setting = source.groups.map { "control-plane-group: \($0[0])" } ?? "control-planes: found"
     self.init(
       reach: .topology, reason: "the number of nodes comes from \(source.text)",
-      step: "set `\(setting)` \(Self.inConfig)", span: source.span)
+      step: "set `\(setting)` \(Self.inConfig)", span: source.span, topic: .nodeCount)
   }
 
   /// Creates the gap for a dedicated keepalived machine whose proxy config, such as haproxy.cfg,

@@ -59,16 +59,16 @@ package enum InputReporter {
     let assessment = Assessment(cluster)
     return (
       cluster.name, cluster.files.compactMap { reading.file($0)?.path }, assessment.verdict,
-      assessment.unknowns.map { missingFactEntry($0, cluster) }
+      assessment.unknowns.map { missingFactEntry($0, step: assessment.step(providing: $0)) }
     )
   }
 
-  private static func missingFactEntry(_ missing: MissingFact, _ cluster: Cluster?)
+  private static func missingFactEntry(_ missing: MissingFact, step: NextStep?)
     -> InputsReport.MissingFact
   {
     InputsReport.MissingFact(
       about: missing.about, fact: missing.fact, message: missing.message,
-      hint: MissingFactHints.hint(for: missing, of: cluster), span: missing.span)
+      hint: step?.textWithLine, span: missing.span)
   }
 
   private static func input(
@@ -122,7 +122,7 @@ package enum InputReporter {
     let machine = input.machines.count == 1 ? input.machines.first : nil
     for part in parts {
       input.facts += FragmentFactList(part, machine: machine).facts
-      input.missing += part.missingFacts.map { missingFactEntry($0, nil) }
+      input.missing += part.missingFacts.map { missingFactEntry($0, step: nil) }
       input.notUnderstood +=
         part.stated.marks.compactMap(notUnderstood) + part.flagSets.flatMap(unknownFlags)
     }

@@ -121,8 +121,14 @@ struct ClusterChecker: Sendable {
   /// Returns the findings of these rules, with the text edits for their fixes.
   private func run(_ rules: [any Rule.Type], in view: ClusterView) -> [Finding] {
     let editBuilder = EditBuilder(cluster: view.cluster, files: reading.files, editors: editors)
-    return RuleEngine.findings(
+    let findings = RuleEngine.findings(
       in: view, rules: rules, loudness: settings.severity, edits: editBuilder.edits)
+    return findings.map { finding in
+      guard let step = finding.missingTopic.flatMap(view.assessment.step) else { return finding }
+      var finding = finding
+      finding.help = step.textWithLine
+      return finding
+    }
   }
 }
 

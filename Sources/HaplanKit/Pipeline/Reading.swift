@@ -224,7 +224,7 @@ extension Reading {
     -> (SelectedFiles, AssembledClusters)
   {
     let selected = SelectedFiles(read)
-    let assembled = AssembledClusters(selected, options: options)
+    let assembled = AssembledClusters(selected, from: read, options: options)
     let unused = assembled.assembly.exclusions.filter {
       FileOutcomes.belongsElsewhere.contains($0.disposition.rule)
         && assembled.assembly.dispositions[$0.file] == nil
@@ -232,7 +232,7 @@ extension Reading {
     guard assembled.models.clusters.isEmpty, !unused.isEmpty else { return (selected, assembled) }
 
     let reselected = SelectedFiles(read.excluding(unused))
-    let reassembled = AssembledClusters(reselected, options: options)
+    let reassembled = AssembledClusters(reselected, from: read, options: options)
     // If the repository runs etcd for another product, its guides and samples do so too.
     let needsAPIServer = unused.contains { $0.disposition.rule == .unrelatedEtcd }
     let hasCluster = reassembled.models.clusters.contains {

@@ -72,7 +72,7 @@ struct SharedFlagFixes {
 
     var result = finding
     result.fixes = []
-    for var fix in finding.fixes {
+    for (position, var fix) in finding.fixes.enumerated() {
       let bystanders = bystanders(of: fix, for: finding, in: cluster)
       if bystanders.isEmpty {
         result.fixes.append(fix)
@@ -81,7 +81,7 @@ struct SharedFlagFixes {
 
       // Editing the shared flag would change other clusters, so override it in this cluster's entry.
       fix.edits = overridingEdits(of: fix, in: cluster)
-      let isPreferredFix = fix.title == finding.fixes.first?.title
+      let isPreferredFix = position == 0
       if !fix.edits.isEmpty {
         result.fixes.append(fix)
       } else if isPreferredFix {

@@ -130,7 +130,7 @@ package struct ClusterDraft {
     }
     let head = [
       "# Each entry forms exactly one cluster from its paths. Uncomment a line to confirm a guess,",
-      "# or correct it. Other keys: etcd-group, profile, requirements.", "clusters:",
+      "# or correct it. Other keys: etcd-group, flags, profile, requirements.", "clusters:",
     ]
     return (head + lines).joined(separator: "\n") + "\n"
   }
@@ -223,6 +223,7 @@ package struct ClusterDraft {
         "load-balancers: [{name: api, kind: dns}]  # if a DNS name resolves to every node",
         "load-balancers: []  # if there is no load balancer or VIP",
       ]
+    case .value: ["\(line)  # unknown: a file sets it in a form that haplan does not read"]
     case .nodeCount, .foundNodes, .inventoryGroups, .roundRobin: []
     }
   }

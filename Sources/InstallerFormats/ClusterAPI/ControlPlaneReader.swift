@@ -15,6 +15,10 @@ struct ControlPlaneReader {
   let kind: String
   let listsArguments: Bool
 
+  private static let distributions: [String: ManagingTool] = [
+    "RKE2ControlPlane": .rke2, "KThreesControlPlane": .k3s, "K0sControlPlane": .k0s,
+  ]
+
   static func read(
     _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
   ) {
@@ -70,6 +74,9 @@ struct ControlPlaneReader {
 
   /// Reads the provider-specific component and datastore settings.
   func readSettings(_ spec: DataNode?, into part: inout ClusterFragment) {
+    // The version may be a variable, so the kind shows the distribution and its defaults.
+    part.stated.distribution = Self.distributions[kind].map { Located($0, place) }
+
     switch kind {
     case "KubeadmControlPlane": readKubeadm(spec, into: &part)
     case "RKE2ControlPlane": readRKE2(spec, into: &part)
@@ -222,7 +229,8 @@ extension ControlPlaneReader {
   /// Reads the files that are written to the control-plane nodes. A kube-vip manifest adds a VIP
   /// holder on each node, so it adds none if the number of nodes is unknown.
   func readFiles(_ spec: DataNode?, into part: inout ClusterFragment) {
-    let places = [spec, spec?["kubeadmConfigSpec"], spec?["k0sConfigSpec"]]
+    let places =
+      [spec] + ["kubeadmConfigSpec", "k0sConfigSpec", "kthreesConfigSpec"].map { spec?[$0] }
     for item in places.flatMap({ $0?["files"]?.children ?? [] }) {
       guard let path = item.located("path")?.value, let content = item["content"] else { continue }
       lazy var parsed = YAMLParser.parse(content.mappedText, in: facts.file)

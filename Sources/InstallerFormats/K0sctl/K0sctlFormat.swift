@@ -239,6 +239,7 @@ struct K0sctlReader {
     let more = FlagSet.Absence.isUnknown("k0s sets additional flags")
     for (key, component) in Component.sectionKeys where component.electsLeader {
       part.addDerived(component, [("leader-elect", single == nil ? "true" : "false")])
+      part.addUnresolvedFlags(of: component, in: config?[key])
       part.add(
         mapping: config?[key]?.entry("extraArgs"), "\(key).extraArgs", of: component, by: "k0s",
         facts)
@@ -283,6 +284,16 @@ struct K0sctlReader {
         Located(key.text, key.span),
         .refusedArgument(.apiServer, .excluded(by: "nodeLocalLoadBalancing", tool: "k0s")))
     }
+    // The first controller is the endpoint only if nothing else may be.
+    let balancing = network?["controlPlaneLoadBalancing"]?["enabled"]
+    let unresolvedSwitches = [local?.value["enabled"], balancing].compactMap(\.self).filter(
+      \.isUnresolved)
+    for node in unresolvedSwitches { _ = facts.fact(node, "enabled", topic: .endpoint) }
+    let hasUnknownAddress =
+      config?["api"]?["externalAddress"]?.isUnresolved == true
+      || balancing?.bool() == true && address == nil
+    if hasUnknownAddress || !unresolvedSwitches.isEmpty { return }
+
     // A controller's kubelet uses the local API server (k0s cmd/controller, `startWorker`).
     guard isLocal || part.stated.workers?.value != 0 || place(of: "controller+worker") == nil else {
       part.stated.kubeletPath = Located(.everyServer, part.anchor)

@@ -63,6 +63,7 @@ struct KubeKeyConfig {
       // etcd runs as kubeadm static pods, regardless of the `etcd` group.
       part.members = []
       part.etcdHosts = []
+      part.endpointPolicy = nil
       part.etcdAnchor = type.span
       part.setStacked(at: type.span)
     }

@@ -171,6 +171,8 @@ extension KubeKeyReader {
     list.addNodes(to: &part, facts: facts, statedAt: place)
     part.etcdAnchor = groups.entry("etcd")?.key.span ?? part.anchor
     list.addMembers(to: &part, statedAt: etcd)
+    // The API servers list every host of the group, unless a `Config` leaves etcd to kubeadm.
+    part.endpointPolicy = etcd.map { Located(.all, $0) }
     addEtcdDefaults()
   }
 

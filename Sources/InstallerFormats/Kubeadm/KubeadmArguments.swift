@@ -21,13 +21,17 @@ struct KubeadmArguments {
     let node = entry.value
     // List values can be read, but fixes cannot edit them.
     let hasLists = allowsListValues && node.entries.contains { $0.value.kind == .sequence }
-    let flags = read(node)
+    let written = read(node)
+    let flags = written.filter { !Placeholder.isUnknown($0.name) }
     if listsArguments, node.kind == .sequence {
       reportRepetitions(in: flags, of: component, to: &part)
     }
     let mappingStyle: FlagSet.Style = hasLists ? .derived : .mapping(stringsOnly: true)
     let style = node.kind == .sequence ? .nameValueList : mappingStyle
     part.add(flags, of: component, style, at: entry.key.span, format: format)
+    if flags.count < written.count || node.isUnresolved {
+      part.addUnresolvedFlags(of: component, at: node.span)
+    }
   }
 
   /// Reports each flag that has several values of which any may win.

@@ -59,6 +59,7 @@ struct KubeadmClusterReader {
     part.stated.hasKubeadmSettings = true
     for (key, component) in Component.sectionKeys {
       let settings = facts.mapping(document?[key], key)
+      part.addUnresolvedFlags(of: component, in: document?[key])
       for volume in settings?["extraVolumes"]?.children ?? [] {
         guard let mount = volume.known("mountPath") else { continue }
         part.stated.ownSetup.hostPaths[mount.value] = volume.known("hostPath")?.value

@@ -69,6 +69,12 @@ struct RKEReader {
   private mutating func readNode(_ node: DataNode, _ name: String) -> HostEntry? {
     guard let node = facts.mapping(node, name) else { return nil }
     let given = KeyTable.of(.rke)?.value(of: "role", in: node, at: "nodes")
+    if let role = given?.oneOrMore.first(where: { Placeholder.isUnknown($0.value) }) {
+      facts.mark(role)
+      facts.addMissingFact(
+        "\(name).role", "\(name).role contains an unresolved placeholder", role.span)
+      return nil
+    }
     let roles = (given.map(Self.roles) ?? []).map { role in
       guard !Self.known.contains(role), !Placeholder.isUnknown(role) else { return role }
       facts.report(
@@ -128,6 +134,7 @@ struct RKEReader {
     facts.markKubelet(flags: services?["kubelet"]?["extra_args"])
     for (key, component) in components {
       if component.electsLeader { part.addDerived(component, [("leader-elect", "true")]) }
+      part.addUnresolvedFlags(of: component, in: services?[key])
       part.add(
         mapping: services?[key]?.entry("extra_args"), "services.\(key).extra_args", of: component,
         by: "RKE", facts)

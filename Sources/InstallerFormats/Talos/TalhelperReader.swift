@@ -110,6 +110,7 @@ struct TalhelperReader {
     var patches = TalosPatches(facts: facts, isRecent: isRecent)
     patches.read(list, name, into: &scratch)
     part.missingFacts += scratch.missingFacts
+    part.stated.patchedFlags += scratch.flagSets
     for file in scratch.includedFiles where !part.includedFiles.contains(file) {
       part.includedFiles.append(file)
     }

@@ -91,10 +91,16 @@ struct MachinePoolReader {
     }
     let rancherPools = items.enumerated().map { index, pool in
       let field = "machinePools[\(index)]"
+      // If a role is a placeholder, the number of machines with that role is unknown.
+      let unresolved = [RancherPool.Role.controlPlane, .etcd].filter { role in
+        guard let node = pool[role.rawValue], node.isUnresolved else { return false }
+        return facts.fact(node, "\(field).\(role.rawValue)") == nil
+      }
+      let quantity = pool["quantity"].map { facts.number($0, "\(field).quantity") }
       return RancherPool(
         name: facts.known(pool["name"], "\(field).name")?.value ?? "pool-\(index + 1)",
-        quantity: pool["quantity"].map { facts.number($0, "\(field).quantity") }, at: pool.span,
-        hasRole: { pool[$0.rawValue]?.bool() == true })
+        quantity: unresolved.isEmpty ? quantity : .some(nil), at: pool.span,
+        hasRole: { unresolved.contains($0) || pool[$0.rawValue]?.bool() == true })
     }
     if rancherPools.allSatisfy(\.hasOnlyWorkers) { return false }
 

@@ -107,14 +107,24 @@ package struct TerraformMachines {
     guard let controlPlaneNodes = best(.controlPlane) else { return nil }
     let setting = controlPlaneNodes.setting
     let name = settings.last { $0.key.value == "cluster_name" }?.value.text
+    let unknownRole = isNamed(setting, after: .controlPlane) ? nil : unknownRole(in: setting.value)
     var part = part(
       of: controlPlaneNodes.list, best(.etcd)?.list,
       hasBalancerMachines ? best(.balancer)?.list : nil,
-      isComplete: controlPlaneNodes.isComplete, at: setting.value.span,
+      isComplete: controlPlaneNodes.isComplete && unknownRole == nil, at: setting.value.span,
       from: (label ?? setting.key).span,
       // Modules with node pools, such as kube-hetzner, also install Kubernetes.
       isTool: setting.key.value.hasSuffix("nodepools"))
     part.name = name?.value.isEmpty == false ? name : label
+    if let (key, value) = unknownRole {
+      let role = value.text.map { "`\($0.value.prefix(60))`" } ?? "an expression"
+      part.stated.isPartialView = true
+      part.missingFacts.append(
+        MissingFact(
+          about: "cluster", topic: .nodeCount,
+          message: "whether a machine whose \(key.value) is \(role) runs the control plane",
+          span: value.span))
+    }
     readHetznerBalancer(in: settings, beside: setting, into: &part)
     // A key that differs from the source text was taken from the variable's description.
     if setting.key.value.utf8.count == setting.key.span.range.count {
@@ -308,6 +318,19 @@ package struct TerraformMachines {
     // field as generic as `type`.
     guard words.isAboutKubernetes, field.key.value != "type" else { return false }
     return RoleWords.roles(inCell: role.value, skipsOtherWords: false).contains(.controlPlane)
+  }
+
+  /// Returns a field that marks some machines as the control plane, and gives another one an unknown role.
+  private func unknownRole(in machineList: HCLValue) -> Setting? {
+    let fields = Self.pools(in: machineList).flatMap(\.fields).filter {
+      ServerColumn(heading: $0.key.value) == .role
+    }
+    let keys = Set(fields.filter(marksControlPlane).map(\.key.value))
+    return fields.first { field in
+      guard keys.contains(field.key.value), !marksControlPlane(field) else { return false }
+      guard let role = field.value.text?.value else { return true }
+      return RoleWords.roles(inCell: role).isEmpty && !RoleWords.namesOtherProduct(role)
+    }
   }
 
   /// Returns the entries of a list or map of machines. A pool or a count is a single entry.

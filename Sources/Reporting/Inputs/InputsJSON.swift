@@ -96,7 +96,7 @@ package enum InputsJSON {
       $0.key("about", .text, "The subject of the fact.") { $0.about }
       $0.key("fact", .text, "The missing fact.") { $0.fact }
       $0.key("message", .text, "A description of the unknown fact.") { $0.message }
-      $0.key("hint", .text, "The input that would provide the fact.") { $0.hint }
+      $0.key("hint", .text, "The step that would provide the fact.") { $0.hint }
       $0.key("location", .location(in: files), "The source location.") { $0.span }
     }
   }

@@ -38,7 +38,7 @@ package struct InputsReport: Sendable {
     package let about: String
     package let fact: String
     package let message: String
-    /// The input that would provide the fact, if there is a specific one.
+    /// The step that would provide the fact, if there is one.
     package let hint: String?
     package let span: Span?
 

@@ -108,7 +108,7 @@ package enum InputsText {
       let place = gap.span.map { "  \(theme.paint(files.place($0), .place))" } ?? ""
       let line = "  \(theme.paint(title, role)): \(Visible.text(gap.message))\(place)"
       return [line]
-        + (gap.hint.map { ["    \(theme.paint("provide", .help)) \(Visible.text($0))"] } ?? [])
+        + (gap.hint.map { ["    \(theme.paint("next:", .help)) \(Visible.text($0))"] } ?? [])
     }
   }
 

@@ -145,14 +145,16 @@ struct Headline {
   /// Returns whether a missing fact is the reason that the headline gives for an unknown tolerance.
   func isReason(_ gap: MissingFact) -> Bool {
     switch claim {
-    case .hidden(let reportedGap): return reportedGap.message == gap.message
+    case .hidden(let reportedGap): return reportedGap.isSameFact(as: gap)
     case .outcome where assessment.hasSinglePointDespiteDoubt: return false
     case .outcome:
       let status = assessment.status(of: .controlPlane)
       let row = assessment.tolerance(of: .controlPlane, against: .machine)
       let isOnlyToleranceUnknown = status == .works && row?.figures == nil
       let reason = isOnlyToleranceUnknown ? row?.reason : status.reason
-      return reason == gap.message
+      // An unread placement is the only missing fact that the model gives as a reason.
+      return reason != nil && cluster.etcd.isComplete
+        && gap == cluster.missingFacts(on: .placement).first
     default: return gap == unevaluatedCount
     }
   }

@@ -28,6 +28,8 @@ package enum NextStep: Hashable, Sendable {
     case holder(ClusterSite.Holder)
     /// The endpoint's DNS name may resolve to every node. This is an alternative to `balancers`.
     case roundRobin(name: String)
+    /// The value that runs, of a setting that haplan did not read.
+    case value(DecidingSetting, of: Component)
   }
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.
@@ -49,11 +51,17 @@ package enum NextStep: Hashable, Sendable {
   case selectFile(path: String, pattern: String, config: String)
   /// State facts in the cluster's spec or description.
   case editSpec([Setting], path: String, hasHeader: Bool)
+  /// Give the number of nodes in a new spec, which lists the cluster's files so that it joins them.
+  case countNodes(spec: String, sources: [String])
+  /// Compare the output of a command, instead of the input that only its tool can evaluate.
+  case compareOutput(of: String)
   /// State facts in a new spec, and merge it with the input.
   case mergeSpec([Setting])
   case passNodeCount(Int)
   /// Add a command's output to the input, which is the `paths` in `config` for a declared cluster.
   case add(Listing, config: String?)
+  /// Add a file that the input refers to.
+  case addFile(String)
   /// Add the unit or manifest of the API servers on these nodes, or of any one if the list is empty.
   case addAPIServerConfig(nodes: [String], config: String?)
   /// Give machines a failure domain in a spec, or in a converted one for `nil`.
@@ -98,6 +106,7 @@ extension NextStep.Setting {
     case .nodeCount, .foundNodes, .nodeZones: 1
     case .endpoint: 2
     case .balancers, .foundBalancers, .roundRobin, .holder: 3
+    case .value: 4
     }
   }
 }

@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import FaultTolerance
 internal import Rendering
 internal import Syntax
@@ -6,14 +6,19 @@ internal import Syntax
 extension NextStep {
   /// The step in one line.
   package var text: String {
-    guard let holder = settings.firstResult(\.holder) else { return instruction }
+    guard let holder = settings.firstResult(\.holder) else {
+      guard settings.contains(where: \.isValue) else { return instruction }
+      let asksDatastore = settings.contains(.value(.datastore, of: .apiServer))
+      return valueInstruction
+        + (asksDatastore ? "; for embedded etcd, write `\(embeddedEtcdLine)`" : "")
+    }
     return
       "\(holder.place) may define the API's VIP, \(holder.address); if the control-plane nodes share it, "
       + instruction
   }
 
   /// The step with the line to write, even if `text` offers a draft instead.
-  var textWithLine: String {
+  package var textWithLine: String {
     guard case .declare(_, let entry) = self, usesDraft else { return text }
     return "add `\(yaml ?? "")` to \(entry.config)"
   }
@@ -22,9 +27,9 @@ extension NextStep {
   var usesDraft: Bool {
     guard case .declare(let settings, let entry) = self else { return false }
     // The draft is for a config without a `clusters` section. Clusters that share an inventory, and
-    // a VIP to confirm, get a YAML example instead.
+    // a VIP or a value to confirm, get a YAML example instead.
     return [.nothing, .file].contains(entry.existing) && entry.others.isEmpty
-      && !settings.contains { $0.holder != nil }
+      && !settings.contains { $0.holder != nil || $0.isValue }
   }
 
   /// Whether the step is only to state the load balancers in a spec. Its text then says that they were
@@ -36,6 +41,23 @@ extension NextStep {
       case .balancers, .roundRobin: true
       default: false
       }
+    }
+  }
+
+  private var embeddedEtcdLine: String {
+    if case .declare = self { "datastore: etcd" } else { "etcd: stacked" }
+  }
+
+  /// The step to state the values that run, among other facts.
+  private var valueInstruction: String {
+    let count = settings.count(where: \.isValue)
+    let subject = count == 1 ? "the value that runs" : "the values that run"
+    switch self {
+    case .declare(_, let entry) where entry.existing == .nothing || entry.existing == .file:
+      return "state \(subject): add `\(yaml ?? "")` to \(entry.config)"
+    case .editSpec(_, let path, let hasHeader):
+      return "state \(subject): add `\(yaml ?? "")` to \(path)\(hasHeader ? " under `spec`" : "")"
+    default: return "state \(subject): \(instruction)"
     }
   }
 
@@ -93,9 +115,13 @@ extension NextStep {
           "to check the load balancer's redundancy too, add `\(yaml)` to \(place)\(alternatives)"
       }
       return "add \(Words.listed(settings.map(\.subject).uniqued)) to \(place)\(example)"
+    case .countNodes(let spec, _):
+      return "write `\(yaml ?? "")` to \(spec), or commit a file that lists the control-plane nodes"
+    case .compareOutput(let command): return "compare the output of `\(command)`"
     case .mergeSpec: return "state the missing facts in a spec\(example), and pass it with --merge"
     case .passNodeCount: return "pass the number of nodes with --control-planes N"
     case .add(let listing, let config): return "add \(listing.text) to \(input(config))"
+    case .addFile(let file): return "add \(file) to the input"
     case .addAPIServerConfig(let nodes, let config):
       let origin = nodes.isEmpty ? "" : " from \(Words.few(nodes))"
       return "add kube-apiserver's unit or manifest\(origin) to \(input(config))"
@@ -128,6 +154,9 @@ extension NextStep {
     case .raiseSeverity(let rule, _):
       return FlowKey("severity", FlowKey.mapping([FlowKey(rule, "error")])).text
     case .editSpec(let settings, _, _): return FlowKey.line(Self.specKeys(settings))
+    case .countNodes(_, let sources):
+      let paths = FlowKey("sources", FlowKey.sequence(sources.map { YAMLText.scalar($0) }))
+      return FlowKey.mapping([paths] + Self.specKeys([.nodeCount(1)]))
     case .mergeSpec(let settings):
       return FlowKey.mapping([
         FlowKey("apiVersion", "haplan.dev/v1alpha1"), FlowKey("kind", "Cluster"),
@@ -140,7 +169,9 @@ extension NextStep {
   /// Returns the part that `.haplan.yaml` lacks: some keys of the cluster's entry, the whole entry, or
   /// the whole `clusters` section.
   private static func yaml(declaring settings: [Setting], in entry: ClusterSite.Entry) -> String {
-    let keys = settings.compactMap(\.entryKey)
+    var keys = settings.compactMap(\.entryKey)
+    let flags = flagKeys(settings).map { FlowKey($0.component.specKey, $0.mapping) }
+    if !flags.isEmpty { keys.append(FlowKey("flags", FlowKey.mapping(flags))) }
     if entry.existing == .entry { return FlowKey.line(keys) }
 
     let paths = FlowKey("paths", FlowKey.sequence(entry.paths.map { YAMLText.scalar($0) }))
@@ -159,10 +190,26 @@ extension NextStep {
 
   /// Returns the settings as the top-level keys of a spec.
   private static func specKeys(_ settings: [Setting]) -> [FlowKey] {
-    let controlPlaneKeys = settings.compactMap(\.controlPlaneKey)
-    let balancerKeys = settings.compactMap(\.balancerValue).map { FlowKey("loadBalancers", $0) }
-    if controlPlaneKeys.isEmpty { return balancerKeys }
-    return [FlowKey("controlPlane", FlowKey.mapping(controlPlaneKeys))] + balancerKeys
+    var controlPlaneKeys = settings.compactMap(\.controlPlaneKey)
+    var otherKeys = settings.compactMap(\.balancerValue).map { FlowKey("loadBalancers", $0) }
+    for (component, mapping) in flagKeys(settings) {
+      let key = FlowKey(component.specKey, FlowKey.mapping([FlowKey("flags", mapping)]))
+      if component == .etcd { otherKeys.append(key) } else { controlPlaneKeys.append(key) }
+    }
+    if settings.contains(.value(.datastore, of: .apiServer)) { otherKeys.append(.datastore) }
+
+    if controlPlaneKeys.isEmpty { return otherKeys }
+    return [FlowKey("controlPlane", FlowKey.mapping(controlPlaneKeys))] + otherKeys
+  }
+
+  /// Returns the flags whose values the user has to state, as one mapping for each component.
+  private static func flagKeys(_ settings: [Setting]) -> [(component: Component, mapping: String)] {
+    Component.allCases.compactMap { component in
+      let keys = DecidingSetting.flags(of: component)
+        .filter { settings.contains(.value($0, of: component)) }
+        .map { FlowKey($0.flag, $0.placeholder) }
+      return keys.isEmpty ? nil : (component, FlowKey.mapping(keys))
+    }
   }
 }
 
@@ -175,8 +222,11 @@ extension NextStep.Setting {
     case .endpoint: "the endpoint"
     case .balancers(_, 0, _, _, _, _), .roundRobin, .holder: "the load balancer"
     case .balancers, .foundBalancers: "the number of load balancers"
+    case .value(let setting, _): "the \(setting.title)"
     }
   }
+
+  fileprivate var isValue: Bool { if case .value = self { true } else { false } }
 
   /// The clause that follows the step's example.
   fileprivate var alternative: String? {
@@ -198,13 +248,15 @@ extension NextStep.Setting {
       let value = vip == SharedEndpoint.exampleHost ? "IP" : YAMLText.scalar(vip)
       return FlowKey("load-balancers", "{vip: \(value)}")
     case .balancers, .holder: return balancerValue.map { FlowKey("load-balancers", $0) }
-    case .roundRobin: return nil
+    case .value(.datastore, _): return .datastore
+    case .roundRobin, .value: return nil
     }
   }
 
   /// The setting as a key under a spec's `controlPlane`, if it has one.
   fileprivate var controlPlaneKey: FlowKey? {
     switch self {
+    case .nodeCount: FlowKey("count", "N")
     case .endpoint(let address, let isSeen):
       FlowKey("endpoint", isSeen ? YAMLText.scalar(address) : "HOST:PORT")
     default: nil
@@ -262,28 +314,15 @@ extension NextStep.Setting {
   }
 }
 
-/// A key of YAML in flow style. Its value is already quoted.
-private struct FlowKey {
-  let name: String
-  let text: String
-
-  init(_ name: String, _ value: String) {
-    self.name = name
-    text = "\(name): \(value)"
+extension DecidingSetting {
+  /// The word that stands for the value in a step.
+  package var placeholder: String {
+    switch self {
+    case .leaderElection: "BOOL"
+    case .lease, .renewDeadline, .retryPeriod: "DURATION"
+    case .heartbeat, .electionTimeout: "MILLISECONDS"
+    case .etcdServers: "URLS"
+    case .datastore, .clusterInit: "DATABASE"
+    }
   }
-
-  /// Returns the key that selects the inventory groups of the control-plane nodes.
-  static func controlPlaneGroups(_ groups: [String]) -> FlowKey {
-    let names = groups.map { YAMLText.scalar($0) }
-    return FlowKey("control-plane-group", names.count == 1 ? names[0] : sequence(names))
-  }
-
-  static func sequence(_ items: [String]) -> String { "[\(items.joined(separator: ", "))]" }
-
-  static func mapping(_ keys: [FlowKey]) -> String {
-    "{\(keys.map(\.text).joined(separator: ", "))}"
-  }
-
-  /// Returns a single key as it is, and several as a mapping.
-  static func line(_ keys: [FlowKey]) -> String { keys.count == 1 ? keys[0].text : mapping(keys) }
 }

@@ -1,5 +1,5 @@
-internal import ClusterModel
-internal import FaultTolerance
+package import ClusterModel
+package import FaultTolerance
 internal import Syntax
 
 /// Chooses the `Next` lines of a summary: the steps that confirm an assumption or provide a missing
@@ -11,23 +11,28 @@ struct NextSteps {
   /// The steps to take now, the most useful first.
   private(set) var first: [NextStep] = []
   /// The steps for later, and other ways to answer the same questions.
-  private(set) var further: [NextStep] = []
+  var further: [NextStep] = []
 
   /// A summary shows at most this many steps.
   static let limit = 2
 
-  private let assessment: Assessment
-  private let evidence: Evidence
-  private var cluster: Cluster { assessment.cluster }
+  let assessment: Assessment
+  let evidence: Evidence
+  var cluster: Cluster { assessment.cluster }
   /// The facts to state. They form one step, because they go into one place.
-  private var settings: [NextStep.Setting] = []
+  var settings: [NextStep.Setting] = []
   /// The other steps, and the position of the settings among them.
-  private var steps: [NextStep] = []
+  var steps: [NextStep] = []
   private var settingsIndex: Int?
 
-  init(_ assessment: Assessment, _ evidence: Evidence) {
+  /// Creates a list without steps.
+  init(blank assessment: Assessment, _ evidence: Evidence) {
     self.assessment = assessment
     self.evidence = evidence
+  }
+
+  init(_ assessment: Assessment, _ evidence: Evidence) {
+    self.init(blank: assessment, evidence)
     let isManaged = cluster.stated.managedProvider != nil && cluster.nodes.isEmpty
     if assessment.isStandaloneServer || isManaged { return }
 
@@ -42,6 +47,7 @@ struct NextSteps {
     confirmGuessedCount()
     let confirmation = settings
     askMissingFacts()
+    askUnreadSettings()
 
     settings.sort { $0.rank < $1.rank }
     addSettingsStep(onlyConfirmsGuess: !settings.isEmpty && settings == confirmation)
@@ -56,6 +62,40 @@ struct NextSteps {
 
     further = choices.dropFirst(Self.limit) + first + further
     first = Array(choices.prefix(Self.limit))
+  }
+
+  /// Returns the step that provides one kind of fact, whether or not a summary would ask for it.
+  mutating func step(providing topic: MissingFact.Topic) -> NextStep? {
+    switch topic {
+    case .nodeCount, .hiddenControlPlane:
+      confirmGuessedCount()
+      askCounts()
+      if steps.isEmpty, settings.isEmpty { ask(for: cluster.nodeListing) }
+    case .members, .machines: askMembers()
+    case .etcdEndpoints:
+      askEtcdEndpoints()
+      steps.append(.addAPIServerConfig(nodes: [], config: listingConfig))
+    case .clientAccess, .vip:
+      askClientAccess()
+      if settings.isEmpty { askBalancersAtLikelyVIP() }
+    case .failureDomains:
+      let level = cluster.levels.first { !assessment.unplaced(at: $0).isEmpty }
+      let unplaced = level.map { assessment.unplaced(at: $0).map(\.name) }
+      askDomains(level ?? "zone", of: unplaced ?? cluster.nodes.map(\.name))
+    case .unreadSetting: askUnreadSettings()
+    default: break
+    }
+
+    let evaluation = cluster.unevaluated.first { $0.topic == topic }?.evaluation
+    settings.sort { $0.rank < $1.rank }
+    return evaluation.map(NextStep.evaluate) ?? (settings.isEmpty ? nil : settingsStep)
+      ?? steps.first
+  }
+
+  private mutating func askUnreadSettings() {
+    for unread in cluster.stated.unreadSettings {
+      ask(.value(unread.setting, of: unread.component))
+    }
   }
 
   private mutating func askMissingFacts() {
@@ -123,15 +163,15 @@ struct NextSteps {
   }
 
   /// The cluster's entry under `clusters` in `.haplan.yaml`, which may not exist yet.
-  private var entry: ClusterSite.Entry? { cluster.stated.site?.entry }
+  var entry: ClusterSite.Entry? { cluster.stated.site?.entry }
 
   /// Whether further facts go into `.haplan.yaml`, in an existing entry or a new one.
-  private var canUseConfigEntry: Bool { entry != nil }
+  var canUseConfigEntry: Bool { entry != nil }
 
-  private var specPath: String? { if case .spec(let path) = home { path } else { nil } }
+  var specPath: String? { if case .spec(let path) = home { path } else { nil } }
 
   /// The config that lists the cluster's files, if one does.
-  private var listingConfig: String? { entry?.existing == .entry ? entry?.config : nil }
+  var listingConfig: String? { entry?.existing == .entry ? entry?.config : nil }
 
   /// The step that states all of `settings`. It is `nil` if they have no place, because the
   /// cluster's files describe other clusters too.
@@ -148,12 +188,12 @@ struct NextSteps {
   }
 
   /// Adds a setting. The first one determines the position of `settingsStep` among the steps.
-  private mutating func ask(_ setting: NextStep.Setting) {
+  mutating func ask(_ setting: NextStep.Setting) {
     settingsIndex = settingsIndex ?? steps.count
     settings.append(setting)
   }
 
-  private mutating func ask(for listing: Listing) {
+  mutating func ask(for listing: Listing) {
     steps.append(.add(listing, config: listingConfig))
   }
 
@@ -188,6 +228,9 @@ struct NextSteps {
       askNodeCount(flagValue: max(3, nodeCount))
     }
 
+    // The etcd members are no question until the datastore is known.
+    if cluster.stated.unreadSettings.contains(where: \.setting.selectsDatastore) { return }
+
     for condition in cluster.conditions {
       switch condition.kind {
       case .assumed(.membersFound): ask(for: condition.listing)
@@ -203,8 +246,10 @@ struct NextSteps {
     guard steps.isEmpty, settings.isEmpty, cluster.isControlPlaneComplete,
       (assessment.onceStarted ?? assessment).machineTolerance == nil
     else { return }
-    guard !cluster.etcd.isComplete, cluster.datastoreName == nil else { return }
+    if !cluster.etcd.isComplete, cluster.datastoreName == nil { askMembers() }
+  }
 
+  private mutating func askMembers() {
     // A design has no running etcd to list its members.
     let lacksOnlyCount = cluster.stated.specStatesExternalEtcd && cluster.etcd.members.isEmpty
     if lacksOnlyCount, cluster.formats == [.haplan], let specPath {
@@ -249,144 +294,25 @@ struct NextSteps {
       ask(.nodeCount(max(1, cluster.controlPlaneNodes.count)))
     }
   }
+}
 
-  // MARK: Client access
+extension Assessment {
+  /// Returns the step that provides a kind of missing fact. Every command gives this one.
+  package func step(providing topic: MissingFact.Topic) -> NextStep? {
+    // Only the provider knows more about a managed control plane.
+    if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return nil }
 
-  private var balancers: BalancerSuggestion { BalancerSuggestion(cluster: cluster) }
-
-  /// Asks for the endpoint and the load balancers, with the addresses that the input suggests.
-  private mutating func askClientAccess() {
-    if evidence.unknown.contains(.endpoint) { return askEndpoint() }
-    guard needsBalancers else { return }
-    // The scan found a line that may define the VIP, so the user only has to confirm it.
-    if let holder = cluster.stated.site?.holder { return ask(.holder(holder)) }
-
-    let listener = balancers.apiListener
-    let vip = balancers.likelyVIP(listener: listener?.host)
-    let address = vip ?? SharedEndpoint.exampleHost
-    if cluster.endpoint == nil, vip != nil, canUseConfigEntry {
-      ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: true))
-    }
-    askBalancers(at: address)
+    var steps = NextSteps(blank: self, Evidence(self))
+    return steps.step(providing: topic)
   }
 
-  /// Asks for the address that clients use, in a cluster without a known load balancer or VIP.
-  private mutating func askEndpoint() {
-    // The endpoint is a DNS name, so the missing fact is the load balancer or the nodes behind it.
-    if endpointName != nil { return askBalancers(at: SharedEndpoint.exampleHost) }
+  /// Returns the step that provides a missing fact.
+  package func step(providing fact: MissingFact) -> NextStep? {
+    if let evaluation = fact.evaluation { return .evaluate(evaluation) }
+    if let file = fact.file { return .addFile(file) }
 
-    let canDeclareEndpoint = canUseConfigEntry && cluster.stated.declaration?.endpoint == nil
-    guard cluster.endpoint == nil || canDeclareEndpoint else { return }
-
-    let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
-    ask(.endpoint(Self.endpoint(at: address), isSeen: false))
-  }
-
-  /// Whether the user still has to state the load balancers.
-  private var needsBalancers: Bool {
-    if cluster.stated.declaration?.coversBalancers == true { return false }
-    if willNeedBalancers || evidence.unknown.contains(where: \.isAboutClientAccess) { return true }
-    if assessment.mayStrandVIP { return true }
-
-    let assumesSharedAddress = evidence.assumed.contains {
-      if case .sharedAddress = $0 { true } else { false }
-    }
-    return assumesSharedAddress && canUseConfigEntry
-  }
-
-  /// Whether the load balancers would be the next question as soon as the node count is known.
-  private var willNeedBalancers: Bool {
-    guard !settings.isEmpty, cluster.hasSupposed, cluster.stated.balancersStatedAt == nil,
-      cluster.endpointNode == nil
-    else { return false }
-
-    let wouldBeCovered =
-      assessment.typicalTolerance?.coversClientAccess ?? assessment.supposed?.coversClientAccess
-    return wouldBeCovered == false
-  }
-
-  private mutating func askBalancers(at address: String) {
-    ask(balancers.setting(at: address))
-    if balancers.shared.isEmpty, let endpointName { ask(.roundRobin(name: endpointName)) }
-  }
-
-  /// The endpoint's host, if it is a DNS name.
-  private var endpointName: String? {
-    guard let host = cluster.endpoint.map({ HostName.addressKey($0.value) }) else { return nil }
-    return IPAddress.parse(host) == nil && !Placeholder.isUnknown(host) ? host : nil
-  }
-
-  private static func endpoint(at host: String, port: Int? = nil) -> String {
-    (host.hasSubstring(":") ? "[\(host)]" : host) + ":\(port ?? StandardPort.apiServer)"
-  }
-
-  // MARK: Failure domains
-
-  /// Machines whose zone is unknown are all put in one, which claims no redundancy.
-  static let exampleZone = "a"
-
-  /// Asks for the failure domains of the machines and dependencies that have none.
-  private mutating func askPlacement() {
-    for unknown in evidence.unknown {
-      switch unknown {
-      case .zones:
-        let dedicatedBalancers = balancers.shared.filter { $0.node == nil && $0.kind.isSelfHosted }
-        askDomains("zone", of: cluster.nodes.map(\.name) + dedicatedBalancers.map(\.name))
-      case .tolerance(let level, let names, _) where !names.isEmpty: askDomains(level, of: names)
-      case .placement(let names):
-        if let specPath {
-          steps.append(.placeDependencies(names, level: cluster.mainLevel, spec: specPath))
-        }
-      default: break
-      }
-    }
-  }
-
-  /// Asks for the failure domains of the named machines. `level` is their type, such as `zone`.
-  private mutating func askDomains(_ level: String, of names: [String]) {
-    // The load balancers that are asked for anyway come with their zones.
-    let asksForBalancers = settings.contains { if case .balancers = $0 { true } else { false } }
-    let alreadyAsked = asksForBalancers ? balancers.shared.map(\.name) : []
-    let unplaced = names.filter { !alreadyAsked.contains($0) }
-    guard !unplaced.isEmpty else { return }
-
-    let unnamedBalancers = balancers.shared.filter(\.isUnnamed).map(\.name)
-    let nodeNames = cluster.controlPlaneNodes.map(\.name)
-    // A spec that only counts its load balancers (`count: 2`) can count them by zone instead.
-    if level == "zone", unplaced == unnamedBalancers, let specPath {
-      let zones = cluster.places.filter { $0.level == level }.flatMap(\.names).uniqued
-      steps.append(.placeBalancers(unplaced, zones: zones, spec: specPath))
-    } else if level == "zone", canUseConfigEntry, unplaced.allSatisfy(nodeNames.contains) {
-      // An entry can place only the control-plane nodes, and only in zones.
-      askNodeZones()
-    } else {
-      steps.append(.placeMachines(unplaced, level: level, spec: specPath))
-    }
-  }
-
-  private mutating func askNodeZones() {
-    // The zones replace the node count, because both go under the key `control-planes`.
-    settings.removeAll { if case .nodeCount = $0 { true } else { $0 == .foundNodes } }
-
-    let domains = cluster.places + cluster.machineGroups.flatMap(\.places)
-    let knownZones = domains.filter { $0.level == "zone" }.flatMap(\.names)
-    let defaultZone = knownZones.first ?? Self.exampleZone
-    let zones = cluster.controlPlaneNodes.map { node in
-      node.domains.first { $0.level == "zone" }?.names.first ?? defaultZone
-    }
-    ask(.nodeZones(zones))
-  }
-
-  /// Asks for kube-apiserver's config if `--etcd-servers` is unknown without it, or is only assumed to
-  /// list every member. The assumption needs no step if the input is a spec alone.
-  private mutating func askEtcdEndpoints() {
-    let unseen = cluster.apiServers.filter(\.servers.lacksConfigFile).map(\.name)
-    guard unseen.isEmpty else {
-      return steps.append(.addAPIServerConfig(nodes: unseen, config: listingConfig))
-    }
-
-    let isSpec = cluster.formats == [.haplan] && specPath != nil
-    guard evidence.assumed.contains(.allEtcdEndpoints), !isSpec else { return }
-    further.append(.addAPIServerConfig(nodes: [], config: listingConfig))
+    // A fact may be named after a failure-domain type, such as `rack`.
+    let topic = cluster.levels.contains(fact.fact) ? .failureDomains : fact.topic
+    return topic.flatMap(step)
   }
 }

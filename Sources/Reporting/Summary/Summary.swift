@@ -139,14 +139,14 @@ package struct Summary: Hashable, Sendable {
     var lines = [LabeledLine]("Errors", hasOtherErrors ? [reported] : [])
     lines += [LabeledLine]("Source", [source]) + [LabeledLine]("Read as", [readAs ?? found])
     lines += [LabeledLine]("Profile", [lab])
-    lines += [LabeledLine]("Not read", [unreadLine])
+    lines += [LabeledLine]("Not read", unknown.filter(\.isUnreadSetting).map(\.text) + [unreadLine])
     lines += [LabeledLine]("Now", [now == headline ? nil : now])
     lines += [LabeledLine]("Failover", [failover])
     lines += outlook
     if let hypothetical { lines.append(hypothetical) }
     lines += [LabeledLine]("Accepted", accepted)
     lines += [LabeledLine]("Assumed", assumed.map { isForReviewer ? $0.reviewText : $0.text })
-    lines += [LabeledLine]("Unknown", unknown.map(\.text))
+    lines += [LabeledLine]("Unknown", unknown.filter { !$0.isUnreadSetting }.map(\.text))
     lines += [LabeledLine]("Not checked", notChecked.map(\.text))
 
     let numberedSteps = fixSteps.enumerated().map { index, step in "\(index + 1). \(step)" }
@@ -235,6 +235,7 @@ extension Assessment {
     let isUnproven =
       !claim.includesClientAccess || cluster.stated.isStarter || mayStrandVIP
       || cluster.stated.unreadKeys.contains { $0.concern != nil }
+      || !cluster.stated.unreadSettings.isEmpty
       || requirements.contains { $0.status == .notProven }
     return isUnproven ? .open : .sound
   }

@@ -46,6 +46,10 @@ package enum Unknown: Hashable, Sendable {
     }
   }
 
+  var isUnreadSetting: Bool {
+    if case .input(let fact) = self { fact.topic == .unreadSetting } else { false }
+  }
+
   var isAboutClientAccess: Bool {
     switch self {
     case .clientAccess, .balancerRedundancy, .endpoint: true

@@ -18,7 +18,7 @@ struct ReviewCaveats {
   ) {
     let lists = CaveatLists(assessment, summary: summary, hasFailoverTimes: components != nil)
     hints =
-      lists.missingInputs.map { "For a more certain result, provide \($0)." } + lists.authorNotes
+      lists.steps.map { "For a more certain result, \($0.textWithLine)." } + lists.authorNotes
     if let hint = components?.failover.hintOnMissingTimes { hints.append(hint) }
 
     // A positive verdict may go on: "It survives the loss of any 1 zone if the load balancers are…".
@@ -103,11 +103,10 @@ private struct CaveatLists {
     return assumed
   }
 
-  /// The inputs that would confirm an assumption or close a gap.
-  var missingInputs: [String] {
-    var inputs = assumesIndependentMachines ? [MissingFactHints.domains("zone", of: cluster)] : []
-    inputs += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
-    return inputs.uniqued
+  /// The steps that would confirm an assumption or close a gap.
+  var steps: [NextStep] {
+    let placement = assumesIndependentMachines ? assessment.step(providing: .failureDomains) : nil
+    return ([placement] + gaps.map(assessment.step)).compactMap(\.self).uniqued
   }
 
   /// The sentences on how the input was understood, which only its author can confirm.
@@ -214,10 +213,11 @@ extension Cluster {
 extension Unknown {
   fileprivate func describes(_ gap: MissingFact) -> Bool {
     switch self {
-    case .input(let missing): missing.message == gap.message
+    case .input(let missing): missing.isSameFact(as: gap)
     case .nodeCount: gap.topic == .nodeCount
     case .clientAccess, .balancerRedundancy, .endpoint: gap.topic == .clientAccess
-    case .tolerance(let domainType, _, let reason): gap.fact == domainType || gap.message == reason
+    case .tolerance(let domainType, let unplaced, _):
+      gap.fact == domainType || unplaced.isEmpty && [.placement, .machines].contains(gap.topic)
     default: false
     }
   }
@@ -239,7 +239,7 @@ extension Assumption {
     switch self {
     case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers: gap.topic == .etcdEndpoints
     case .datastoreStaysUp: gap.topic == .datastore
-    case .clientAccess(let missing): missing.message == gap.message
+    case .clientAccess(let missing): missing == gap
     case .sharedAddress, .localProxies, .balancersFound: gap == assessment.missingClientAccessFact
     // Any other assumption covers a gap only if both have the same location in the input.
     default:

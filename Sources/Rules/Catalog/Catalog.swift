@@ -145,6 +145,9 @@ package enum Catalog {
 
   /// The rule that reports a requirement that is not met.
   package static var unmetRequirement: RuleMetadata { RequirementUnmet.about }
+  /// The rule for an argument that a component does not accept.
+  package static var refusedArgument: RuleMetadata { ArgumentRefused.about }
+
   /// The rule for a value that has not been filled in.
   package static var placeholder: RuleMetadata { PlaceholderLeft.about }
   /// The rule for a key or a value of a description that was not understood.

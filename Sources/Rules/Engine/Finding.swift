@@ -34,6 +34,8 @@ package struct Finding: Sendable {
   package var timedComponents: [Component] = []
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false
+  /// The kind of fact that would resolve the finding.
+  package var missingTopic: MissingFact.Topic?
   /// Whether the fix gives a spec's `--etcd-servers` the members. `improve` applies it to the final
   /// members, and without `--unsafe-fixes`, because no API server runs from a spec.
   package var listsMembersInSpec = false

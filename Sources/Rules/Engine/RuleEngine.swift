@@ -219,6 +219,7 @@ package enum RuleEngine {
     finding.caps = entry.caps
     finding.timedComponents = timedComponents(of: violation, in: cluster)
     finding.concernsTopology = violation.concernsTopology
+    finding.missingTopic = violation.missingTopic
     finding.listsMembersInSpec = violation.listsMembersInSpec
     finding.helpSteps = violation.helpSteps
     finding.groupMessage = violation.groupMessage

@@ -35,6 +35,8 @@ package struct Violation: Sendable {
   var isTypo = false
   /// The way in which the cluster may be weaker than its model, if the violation suggests that.
   var doubt: FindingDoubt?
+  /// The kind of fact that would resolve the violation. The help is then the step that provides it.
+  var missingTopic: MissingFact.Topic?
   /// Whether the value at fault is that of an Ansible variable in a template.
   var isFromVariable = false
   /// Additional details, such as a calculation or the visible symptoms.

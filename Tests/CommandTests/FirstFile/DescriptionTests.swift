@@ -253,7 +253,9 @@ import Testing
     let spec = try run(["improve", "-o", "yaml", "c.yaml"], ["c.yaml": "masters: 2\n" + etcd])
       .stdout
     let result = try check(spec)
-    #expect(result.status == 0 && !result.stdout.contains("[etcd-servers-"), "\(result)")
+    let errors = result.stdout.matches(of: /error\[(.*?)\]/).map(\.1)
+    #expect(result.status < 2 && errors.allSatisfy { $0 == "placeholder-left" }, "\(result)")
+    #expect(!result.stdout.contains("[etcd-servers-"), "\(result)")
   }
 
   @Test func `a file that cannot be rewritten is refused with the reason`() throws {

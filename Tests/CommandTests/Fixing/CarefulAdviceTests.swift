@@ -21,7 +21,8 @@ import Testing
     try files.haplan(command(in: files.haplan("check c.yaml").stdout))
     // Only the values that the fix made up are left.
     #expect(try files.haplan("check c.yaml").status == 1)
-    #expect(try files.haplan("check --ignore placeholder-left c.yaml").status == 0)
+    #expect(
+      try files.haplan("check --ignore placeholder-left,requirement-unproven c.yaml").status == 0)
   }
 
   @Test(arguments: [

@@ -54,7 +54,7 @@ import Testing
 
   @Test func `an unknown appears once on a page`() throws {
     let page = try table("markdown", Specs.sound)
-    for phrase in ["the load balancer, which", "`domains.zone`"] {
+    for phrase in ["the load balancer, which", "domains: {zone: ZONE}"] {
       #expect(page.ranges(of: phrase).count == 1, "\(phrase)")
     }
     #expect(!page.contains("**Next:**"))

@@ -56,7 +56,7 @@ import Testing
         "m1/kube-apiserver.service: systemd-unit (runs kube-apiserver), machine m1, cluster "))
     #expect(text.contains("  missing: kube-apiserver flags are set in /etc/kubernetes/apiserver"))
     #expect(text.contains("  unknown: the number of control-plane nodes is unknown"))
-    #expect(text.contains("    provide an inventory"))
+    #expect(text.contains("control-planes: N}]` to .haplan.yaml"))
   }
 
   @Test func `a spec's facts have locations`() throws {

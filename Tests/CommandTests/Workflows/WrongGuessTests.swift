@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("check", ["--survive", "--fix", "--fail-on"]),
+    ("check", ["--survive", "--fix", "--profile"]),
     ("improve", ["--survive", "--diff", "--write"]),
     ("diff", ["--rev"]), ("table", ["--topology", "--members", "--zones", "--compare"]),
     ("what-if", ["--fail", "--maintain", "--partition"]),

@@ -17,8 +17,9 @@ import Testing
 
   /// Expects that the changed cluster has no error that the original lacks, and returns it.
   private static func followed(_ changed: Cluster, from item: LawCase) throws -> Assessment? {
+    let original = Assessment(try #require(item.cluster))
     func errors(_ item: LawCase) -> Set<String> {
-      Set(item.check.findings.filter { $0.severity == .error }.map(\.rule))
+      Set(item.check.findings.filter { $0.rulesOutChange(to: original) }.map(\.rule))
     }
     let after = try asSpec(changed, of: item)
     let comment: Comment = "\(item.comment)\nbecame \(after.comment)"

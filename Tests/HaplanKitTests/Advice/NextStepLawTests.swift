@@ -85,7 +85,7 @@ import Testing
   @Test(arguments: (0..<shards).sampled)
   func `following the steps settles every question within three rounds`(shard: Int) throws {
     var (taken, declined) = (0, 0)
-    for (index, item) in (LawCorpus.all + Self.pairs).enumerated()
+    for (index, item) in (UnreadSettingLawTests.planted + LawCorpus.all + Self.pairs).enumerated()
     where index % Self.shards == shard && item.reading.problems.isEmpty
       && item.reading.faults.isEmpty
     {
@@ -117,6 +117,56 @@ import Testing
     }
     Sample.expectCases(taken, atLeast: 120)
     #expect(Sample.isPartial || declined * 10 <= taken, "\(taken) taken, \(declined) declined")
+  }
+
+  /// The steps of `requirement-unproven`, `inputs` and `table`, which ask for one kind of fact.
+  @Test(arguments: [MissingFact.Topic.nodeCount, .clientAccess, .members, .unreadSetting])
+  func `the step for one missing fact provides it, and adds no cluster`(topic: MissingFact.Topic)
+    throws
+  {
+    var taken = 0
+    for item in UnreadSettingLawTests.planted + LawCorpus.examples + LawCorpus.recorded
+    where item.reading.problems.isEmpty && item.reading.faults.isEmpty {
+      if Sample.hasEnough(taken) { break }
+      guard let cluster = item.cluster,
+        Assessment(cluster).unknowns.contains(where: { $0.topic == topic }),
+        let step = Assessment(cluster).step(providing: topic)?.withTypicalValues(for: cluster)
+      else { continue }
+
+      var taker = StepTaker(item, cluster, options: Options())
+      guard taker.take(step) else { continue }
+      taken += 1
+
+      let before = State(item, cluster)
+      let result = try LawCase(item.name, taker.files, options: taker.options)
+      let after = try #require(
+        Self.counterpart(of: before, in: result, options: taker.options), result.comment)
+      #expect(result.reading.describedClusters.count == 1, result.comment)
+      #expect(Self.isSettled(step, from: before, to: after), "\(step.text): \(result.comment)")
+    }
+    Sample.expectCases(taken, atLeast: 5)
+  }
+
+  @Test func `the step of diff guards the cluster, and adds no other`() throws {
+    var taken = 0
+    for item in LawCorpus.examples + LawCorpus.recorded where item.reading.faults.isEmpty {
+      if Sample.hasEnough(taken) { break }
+      guard let cluster = item.cluster,
+        var step = item.diff(from: item).entries.first?.blindSpot?.step
+      else { continue }
+      if case .editSpec = step { step = step.withTypicalValues(for: cluster) }
+
+      var taker = StepTaker(item, cluster, options: Options())
+      guard taker.take(step) else { continue }
+      taken += 1
+
+      let after = try LawCase(item.name, taker.files)
+      #expect(after.cluster != nil, "\(step.text): \(after.comment)")
+      #expect(
+        after.diff(from: after).entries.allSatisfy { $0.blindSpot == nil },
+        "\(step.text): \(after.comment)")
+    }
+    Sample.expectCases(taken, atLeast: 10)
   }
 
   private static func counterpart(of state: State, in item: LawCase, options: Options) -> State? {
@@ -188,7 +238,9 @@ import Testing
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
     case .countMembers: return cluster.etcd.isComplete
     case .placeBalancers: return Assessment(cluster).unplaced(at: "zone").isEmpty
-    case .evaluate, .collect, .repair, .change, .raiseSeverity: return false
+    case .countNodes: return cluster.controlPlaneBasis == .stated
+    case .evaluate, .compareOutput, .addFile, .collect, .repair, .change, .raiseSeverity:
+      return false
     }
   }
 
@@ -208,6 +260,10 @@ import Testing
         && cluster.controlPlaneNodes.count == before.cluster.controlPlaneNodes.count
     case .nodeZones:
       return cluster.controlPlaneNodes.allSatisfy { $0.domains.contains { $0.level == "zone" } }
+    case .value(let setting, let component):
+      return !cluster.stated.unreadSettings.contains {
+        $0.setting == setting && $0.component == component
+      }
     case .endpoint: return cluster.endpoint != nil
     case .roundRobin, .holder: return !cluster.balancers.isEmpty
     case .balancers(_, let count, _, _, _, _):

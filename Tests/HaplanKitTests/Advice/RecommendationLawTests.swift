@@ -42,7 +42,7 @@ import Testing
         advised.isEmpty ? left.count < promised.count : left.isEmpty,
         "\(left.map(\.rule)) \(run.comment)")
       // The values that the fix made up fail the run until they are replaced.
-      let errors = after.findings.count { $0.severity == .error && $0.rule != "placeholder-left" }
+      let errors = after.findings.errorsBesidesMadeUpValues.count
       #expect(after.problems.isEmpty && errors <= before.count(.error), run.comment)
       count += 1
     }

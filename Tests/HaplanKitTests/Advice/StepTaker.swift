@@ -38,6 +38,8 @@ struct StepTaker {
     case .mergeSpec:
       files.append(("more.yaml", pasted))
       options.merges = true
+    case .countNodes(let spec, _):
+      files.append((relative(spec), pasted.replacing("count: N", with: "count: 3")))
     case .passNodeCount(let count): options.controlPlanes = AssumedMachines(count: count)
     case .add(let listing, let config):
       guard let output = output(of: listing) else { return false }
@@ -78,7 +80,9 @@ struct StepTaker {
         return result
       }
     // `ToolComparisonTests` runs these commands.
-    case .evaluate: return false
+    case .evaluate, .compareOutput: return false
+    // Only the user has the file.
+    case .addFile: return false
     // Only `status` gives this step, and it needs a running cluster.
     case .collect: return false
     // `RepairLawTests` follows this step.
@@ -96,6 +100,24 @@ struct StepTaker {
         switch setting {
         case .nodeCount(let count):
           return yaml.replacing("control-planes: N", with: "control-planes: \(count)")
+            .replacing("controlPlane: {count: N", with: "controlPlane: {count: \(count)")
+        case .value(let setting, _):
+          let urls = cluster.etcd.members.map {
+            $0.clientURLs.first?.value ?? "https://\($0.name):2379"
+          }
+          let value =
+            switch setting {
+            case .leaderElection: "true"
+            case .lease: "90s"
+            case .renewDeadline: "10s"
+            case .retryPeriod: "2s"
+            case .etcdServers: "'\(urls.joined(separator: ","))'"
+            case .heartbeat: "100"
+            case .electionTimeout: "5000"
+            case .datastore, .clusterInit: "postgres"
+            }
+          let key = setting.selectsDatastore ? "datastore" : setting.flag
+          return yaml.replacing("\(key): \(setting.placeholder)", with: "\(key): \(value)")
         case .nodeZones(let zones):
           let counts = Set(zones).sorted().map { zone in "\(zone): \(zones.count { $0 == zone })" }
           return yaml.replacing("ZONE: N", with: counts.joined(separator: ", "), maxReplacements: 1)

@@ -107,7 +107,10 @@ import Testing
   @Test(arguments: [
     GateRow(
       "no file gives the nodes", kubeadm, kubeadm, fails: false,
-      says: ["? shop: not guarded", "Next commit a file", "passed: 1 cluster not guarded"],
+      says: [
+        "? shop: not guarded", "Next write `{sources: [kubeadm.yaml], controlPlane: {count: N}}`",
+        "passed: 1 cluster not guarded",
+      ],
       omits: ["unchanged"]),
     GateRow(
       "only .haplan.yaml gives them", kubeadm + declared, kubeadm + declared, fails: false,

@@ -51,9 +51,9 @@ import Testing
     let finding = try read("load-balancers: []").check.findings.first {
       $0.rule == "requirement-unproven"
     }
-    let step = try #require(finding?.help?.firstMatch(of: /`(load-balancers: .*)`/))
+    let step = try #require(finding?.help?.firstMatch(of: /control-plane node, use `(.*)`/))
     #expect(finding?.severity == .error)
-    #expect(try statuses(read(String(step.1))) == [.met])
+    #expect(try statuses(read("load-balancers: \(step.1)")) == [.met])
   }
 
   @Test func `a spec without client access is met within its scope`() throws {

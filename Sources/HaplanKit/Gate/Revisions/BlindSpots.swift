@@ -28,20 +28,30 @@ extension RevisionDiff.Side {
 
     return DiffReport.BlindSpot(
       uncompared: uncompared.paths.filter { isOnlyCluster || ownPaths.contains($0) },
-      remedy: remedy(toGuard: cluster, unevaluated: unevaluated))
+      step: step(toGuard: cluster, unevaluated: unevaluated))
   }
 
-  private func remedy(toGuard cluster: Cluster, unevaluated: [String])
-    -> DiffReport.BlindSpot.Remedy
-  {
-    if cluster.hasMissingFact(on: .overlay) { return .compareKustomizeOutput }
+  private func step(toGuard cluster: Cluster, unevaluated: [String]) -> NextStep {
+    if cluster.hasMissingFact(on: .overlay) { return .compareOutput(of: "kustomize build") }
     if cluster.formats.contains(.terraform) || unevaluated.contains(where: { $0.hasSuffix(".tf") })
     {
-      return .compareTerraformOutput
+      return .compareOutput(of: "terraform show -json")
     }
     if case .spec(let path) = cluster.stated.site?.home {
-      return .countInSpec(path: displayPath(relativePath(path)))
+      let hasHeader = !cluster.stated.isDescription && !cluster.stated.lacksHeader
+      return .editSpec([.nodeCount(1)], path: displayPath(relativePath(path)), hasHeader: hasHeader)
     }
-    return .commitNodeList
+
+    // Without `sources`, a spec beside the config would be a second cluster.
+    let paths = reading.inputs.filter {
+      !$0.documents.isEmpty && cluster.files.contains($0.file.id)
+    }.map(\.file.path)
+    let directory = PathName.common(paths.map { PathName.directory(of: $0) ?? "." })
+    let prefix = paths.allSatisfy { $0.hasPrefix(directory + "/") } ? directory + "/" : ""
+    let isTaken = reading.files.contains { $0.path == prefix + "cluster.yaml" }
+    let spec = prefix + (isTaken ? "haplan-cluster.yaml" : "cluster.yaml")
+    return .countNodes(
+      spec: displayPath(relativePath(spec)),
+      sources: paths.map { String($0.dropFirst(prefix.count)) })
   }
 }

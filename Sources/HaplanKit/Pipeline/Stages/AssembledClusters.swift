@@ -30,16 +30,23 @@ struct AssembledClusters {
   let problems: [InputProblem]
 
   /// Groups the selected documents into clusters, and merges the facts of each.
-  init(_ selected: SelectedFiles, options: Options) {
+  init(_ selected: SelectedFiles, from read: ReadFiles, options: Options) {
     readings = Self.addingDocumentIfAlone(selected.readings)
     var documents = readings.flatMap(\.documents)
     if let version = options.kubernetesVersion {
       documents = documents.map { $0.upgraded(to: version) }
     }
 
-    let assemblyOptions = Self.assemblyOptions(for: readings, selected: selected, options: options)
+    var assemblyOptions = Self.assemblyOptions(for: readings, selected: selected, options: options)
     let files = selected.files
-    assembly = Assembly(documents, options: assemblyOptions) { files[$0] }
+    let fromFacts = Assembly(documents, options: assemblyOptions) { files[$0] }
+
+    // Only the clusters show which mentions of a setting matter. Few runs have one that does.
+    let unread = UnreadSettings(read, selected: selected, assembly: fromFacts, jobs: options.jobs)
+    assemblyOptions.unreadSettings = unread.byCluster
+    assembly =
+      unread.byCluster.isEmpty
+      ? fromFacts : Assembly(documents, options: assemblyOptions) { files[$0] }
 
     // A model with too many machines to evaluate is reported as a problem instead.
     let allModels = assembly.clusters + assembly.incompleteClusters

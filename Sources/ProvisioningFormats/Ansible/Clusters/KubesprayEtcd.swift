@@ -42,7 +42,7 @@ extension KubesprayReader {
     }
   }
 
-  /// Determines the k3s or RKE2 datastore from the variables and the roles. If neither states it, it is assumed to be
+  /// Determines the k3s or RKE2 datastore from the variables. If they do not state it, it is assumed to be
   /// that of the usual playbooks: embedded etcd with several servers, and SQLite with one k3s server.
   private mutating func readK3sDatastore() {
     // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
@@ -50,12 +50,11 @@ extension KubesprayReader {
     let settings = inventory.variableNames(files).sorted().compactMap { name in
       clusterVariable(name)?.text?.map { "\(name) \($0)" }
     }
-    let tasks = K3sRoleTexts(facts.input, homes: files.searchDirectories)
     let store = settings.first {
       ["datastore-endpoint", "datastore_endpoint"].contains(
         where: $0.value.inLowercase.hasSubstring)
     }
-    if let place = store?.span ?? (tasks.setsDatastore ? part.anchor : nil) {
+    if let place = store?.span {
       part.flagSets = K3sDefaults.elsewhere(at: place, "the datastore endpoint determines this")
       part.stated.otherDatastore = Located("another datastore", place)
     } else if controlPlane.count > 1 || groups.isRKE2 {
@@ -63,7 +62,7 @@ extension KubesprayReader {
       part.memberList = .onEachNode
       part.flagSets = K3sDefaults.embedded(at: part.anchor)
       // RKE2 always embeds etcd, unless it is given a datastore.
-      guard !groups.isRKE2, !tasks.initializesCluster,
+      guard !groups.isRKE2,
         !settings.contains(where: { $0.value.hasSubstring("cluster-init") })
       else { return }
       part.stated.assumesStackedEtcd = true

@@ -60,6 +60,11 @@ extension KubesprayReader {
     ("kube_kubeadm_scheduler_extra_args", .scheduler),
   ]
 
+  /// The variables that can set a deciding flag.
+  private static let flagVariables =
+    fields.map { variableName(prefix: $0.prefix, flag: $0.flag) } + arguments.map(\.variable)
+    + ["kube_scheduler_leader_elect_extra_opts", "etcd_extra_vars"]
+
   /// The list variables that each set one flag.
   private static let listVariables: [(variable: String, component: Component, flag: String)] = [
     ("kube_feature_gates", .apiServer, "feature-gates"),
@@ -80,14 +85,25 @@ extension KubesprayReader {
         uniqueKeysWithValues: fields.map {
           ($0.flag, Self.variableName(prefix: $0.prefix, flag: $0.flag))
         })
-      let flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
       let isKnown = component.electsLeader && !files.isEmpty && !controlPlane.isEmpty
-      if !flags.isEmpty || isKnown {
-        add(flags, component, .namedFields(names), at: anchor(of: component))
+      let byHost = configuredHosts(of: component).map { host in
+        (
+          host,
+          fields.compactMap {
+            flag(component, names[$0.flag] ?? "", $0.flag, $0.standard, on: host)
+          }
+        )
+      }
+      for (machines, flags) in Self.shared(byHost)
+      where !flags.isEmpty || isKnown || machines != .all {
+        add(flags, component, .namedFields(names), at: anchor(of: component), on: machines)
       }
     }
+    part.stated.resolvedVariables = Self.flagVariables
     readSchedulerOptions()
+    addUnresolved("kube_scheduler_leader_elect_extra_opts", of: .scheduler)
     for (name, component) in Self.arguments {
+      addUnresolved(name, of: component)
       guard let variable = clusterVariable(name), let mapping = variable.collection else {
         continue
       }
@@ -110,6 +126,33 @@ extension KubesprayReader {
     readExtraVariables()
     part.stated.flagSections = flagSections
     if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousAuthDisabled() }
+  }
+
+  /// Returns the hosts whose variables configure a component. kubespray renders `etcd.env` and the scheduler's
+  /// config on each host. The other components get the kubeadm config of the first control-plane node.
+  private func configuredHosts(of component: Component) -> [String] {
+    if component == .scheduler { return controlPlane.map(\.value) }
+    guard component == .etcd else { return controlPlane.prefix(1).map(\.value) }
+    let hosts = etcd.isEmpty ? controlPlane : etcd
+    return hosts.prefix(part.stated.delegatesEtcdToKubeadm ? 1 : hosts.count).map(\.value)
+  }
+
+  /// Makes a component's timings unknown if a variable with its flags is an expression.
+  private mutating func addUnresolved(_ name: String, of component: Component) {
+    guard let text = clusterVariable(name)?.text, InventoryVariable.isExpression(text.value) else {
+      return
+    }
+    part.addUnresolvedFlags(of: component, at: text.span)
+  }
+
+  /// Returns the flags once if all hosts have the same, and otherwise for each host.
+  private static func shared(_ byHost: [(host: String, flags: [Flag])]) -> [(
+    FlagSet.Machines, [Flag]
+  )] {
+    guard byHost.contains(where: { $0.flags != byHost[0].flags }) else {
+      return byHost.prefix(1).map { (.all, $0.flags) }
+    }
+    return byHost.map { (.named($0.host), $0.flags) }
   }
 
   /// The variables that can take lease timings. A mapping that exists is extended in its own file, because Ansible
@@ -168,24 +211,23 @@ extension KubesprayReader {
   }
 
   private mutating func add(
-    _ flags: [Flag], _ component: Component, _ style: FlagSet.Style, at anchor: Span
+    _ flags: [Flag], _ component: Component, _ style: FlagSet.Style, at anchor: Span,
+    on machines: FlagSet.Machines = .all
   ) {
     // An inventory that sets both lease timings leaves none to a variable file that was not read.
     let hasTimings = flags.count { $0.name.hasPrefix("leader-elect-") } >= 2
     part.flagSets.append(
       FlagSet(
-        component: component, flags: flags,
+        component: component, machines: machines, flags: flags,
         absence: component.electsLeader && (!files.isEmpty || hasTimings)
           ? .isDefault : .isUnknown("kubespray sets additional flags"),
         style: style, anchor: anchor, format: .ansibleInventory))
   }
 
   private mutating func flag(
-    _ component: Component, _ name: String, _ flag: String, _ standard: String?
+    _ component: Component, _ name: String, _ flag: String, _ standard: String?, on host: String
   ) -> Flag? {
-    let host = component == .etcd ? etcd.first ?? controlPlane.first : controlPlane.first
-    guard let host else { return nil }
-    guard let variable = variable(name, of: host.value), let text = variable.text else {
+    guard let variable = variable(name, of: host), let text = variable.text else {
       guard !files.isEmpty, let standard else { return nil }
       return Flag(flag, .text(standard), at: anchor(of: component))
     }
@@ -207,14 +249,22 @@ extension KubesprayReader {
 
   /// Reads `etcd_extra_vars`, which holds environment variables like `ETCD_QUOTA_BACKEND_BYTES`.
   private mutating func readExtraVariables() {
-    guard let variable = clusterVariable("etcd_extra_vars"), let mapping = variable.collection
-    else { return }
+    let byHost = configuredHosts(of: .etcd).map { ($0, extraVariables(of: $0)) }
+    for (machines, flags) in Self.shared(byHost) {
+      guard let first = flags.first else { continue }
+      let variable = variable("etcd_extra_vars", of: machines.name ?? byHost[0].0)
+      add(flags, .etcd, .namedFields([:]), at: variable?.nameSpan ?? first.nameSpan, on: machines)
+    }
+  }
+
+  private mutating func extraVariables(of host: String) -> [Flag] {
+    guard let mapping = variable("etcd_extra_vars", of: host)?.collection else { return [] }
     var flags: [Flag] = []
     for (key, node) in mapping.entries where key.text.hasPrefix("ETCD_") {
       guard var flag = argument(key, node) else { continue }
       flag.name = FlagName.normalize(key.text.dropFirst("ETCD_".count).inLowercase)
       flags.append(flag)
     }
-    if !flags.isEmpty { add(flags, .etcd, .namedFields([:]), at: variable.nameSpan) }
+    return flags
   }
 }

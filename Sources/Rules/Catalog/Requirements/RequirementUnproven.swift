@@ -47,6 +47,11 @@ struct RequirementUnproven: Rule {
     return open.compactMap { outcome in
       var violation = violation(of: outcome, view)
       violation?.risk = outcome.risk
+      if violation?.missingTopic == .unreadSetting {
+        violation?.related += cluster.missingFacts(on: .unreadSetting).map {
+          .init("not read", at: $0.span)
+        }
+      }
       return violation
     }
   }
@@ -56,7 +61,7 @@ struct RequirementUnproven: Rule {
       var violation = view.violation(
         "requirement \"\(outcome.risk.subject)\" cannot be proven: \(doubt.reason)",
         ofRequirementAt: outcome.span)
-      violation.help = Self.help(for: doubt, in: view.cluster)
+      (violation.help, violation.missingTopic) = Self.remedy(for: doubt)
       if case .gap(let gap) = doubt, let span = gap.span, span != violation.span {
         violation.related.append(.init("not confirmed", at: span))
       }
@@ -90,18 +95,34 @@ struct RequirementUnproven: Rule {
     -> Violation
   {
     let assessment = view.assessment
-    var (missing, help) = (reason, Self.missingTopologyHelp(view.cluster))
+    let cluster = view.cluster
+    var missing = reason
+    var topic: MissingFact.Topic = cluster.isControlPlaneComplete ? .members : .nodeCount
     let level = entry.failures.map(\.className).first { !assessment.unplaced(at: $0).isEmpty }
     if let level, assessment.status(of: entry.service) == .works {
       let names = assessment.unplaced(at: level).map(\.name)
       let shown = Words.few(names)
       missing = "\(shown) \(names.count == 1 ? "has" : "have") no \(DomainType(level).noun)"
-      help = "set the \(DomainType(level).noun) of \(shown) (`domains.\(level)` in a spec)"
+      topic = .failureDomains
+    } else if let unread = cluster.stated.unreadSettings.filter({ !$0.setting.decidesOnlyFailover })
+      .missingFacts.first
+    {
+      (missing, topic) = (unread.message, .unreadSetting)
+    } else if cluster.etcd.isComplete,
+      cluster.apiServers.contains(where: { $0.servers.unknownReason != nil })
+    {
+      topic = .etcdEndpoints
     }
     var violation = view.violation(
       "requirement \"\(entry.failures.described)\" cannot be proven: \(missing)",
       ofRequirementAt: entry.span)
-    violation.help = help
+    if cluster.stated.managedProvider == nil {
+      violation.missingTopic = topic
+      violation.help = Self.generalHelp
+    } else {
+      violation.help =
+        "exempt managed control planes from the requirement, or suppress this finding"
+    }
     return violation
   }
 
@@ -116,9 +137,12 @@ struct RequirementUnproven: Rule {
     let program = component.program
     let isAlone =
       view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1
+    let unread = view.cluster.missingFacts(on: .unreadSetting).first
     let (reason, help) =
       if isAlone {
         ("\(program) has no standby", "run \(program) on at least 2 nodes")
+      } else if let unread {
+        (unread.message, Self.generalHelp)
       } else if view.assessment.lacksOnlyEtcdTimings(forTakeoverOf: component) {
         ("etcd's timings are unknown", TakeoverAdvice.unresolvedEtcdHelp)
       } else {
@@ -132,49 +156,31 @@ struct RequirementUnproven: Rule {
       "takeover requirement of \(GoDuration.format(limit.value)) cannot be proven: \(reason)",
       ofRequirementAt: limit.span)
     violation.help = help
+    if !isAlone { violation.missingTopic = unread?.topic }
     return violation
   }
 
-  private static func help(for doubt: RequirementOutcome.Doubt, in cluster: Cluster) -> String {
+  /// The help if no step provides the fact, as for a file that describes several clusters.
+  private static let generalHelp =
+    "add the missing config, or state the fact in a spec; `haplan table` lists all unknowns"
+
+  private static func remedy(for doubt: RequirementOutcome.Doubt) -> (
+    help: String, MissingFact.Topic?
+  ) {
     switch doubt {
     case .illustrativeCluster:
-      "if the cluster is real, pass its files by name, or list them under `clusters` in .haplan.yaml"
-    case .tooFewBalancersFound where cluster.formats == [.haplan]:
-      "state the number of load balancers"
-    case .tooFewBalancersFound:
-      "add the config of the other load balancers, or list them all as `load-balancers` under "
-        + "`clusters` in .haplan.yaml"
-    case .unknownClientAccess: clientAccessHelp(cluster)
-    case .guessedNodes(let names):
-      "add the config of \(Words.few(names)), or a file that lists the control-plane nodes"
-    case .gap(let gap): gap.step
+      (
+        "if the cluster is real, pass its files by name, or list them under `clusters` in .haplan.yaml",
+        nil
+      )
+    case .tooFewBalancersFound, .unknownClientAccess: (generalHelp, .clientAccess)
+    case .guessedNodes: (generalHelp, .nodeCount)
+    case .gap(let gap): (gap.step, gap.topic)
     case .madeUpValues(let values):
-      MadeUpValue.instruction(for: values.map(\.value)) { Words.few($0) }
-        + ", and delete any `# replace:` or `# confirm:` comment"
+      (
+        MadeUpValue.instruction(for: values.map(\.value)) { Words.few($0) }
+          + ", and delete any `# replace:` or `# confirm:` comment", nil
+      )
     }
-  }
-
-  private static func clientAccessHelp(_ cluster: Cluster) -> String {
-    let isDNSName = cluster.endpoint.map { IPAddress.parse(HostName.addressKey($0.value)) == nil }
-    // The user has said that there is no load balancer, so the name must lead to the nodes.
-    let isRoundRobin = isDNSName == true && cluster.stated.balancersStatedAt != nil
-    let machines = cluster.levels.contains("zone") ? "zones: {ZONE: N}" : "count: N"
-    let value = isRoundRobin ? "[{name: api, kind: dns}]" : "{\(machines), vip: IP}"
-
-    let step = "declare what serves the endpoint"
-    guard cluster.stated.site?.entry == nil else {
-      return "\(step) under `clusters` in .haplan.yaml, as in `load-balancers: \(value)`"
-    }
-    let place = cluster.formats.contains(.haplan) ? "" : " in a spec that you pass with --merge"
-    return "\(step)\(place), as in `loadBalancers: \(value)`"
-  }
-
-  private static func missingTopologyHelp(_ cluster: Cluster) -> String {
-    if cluster.stated.managedProvider != nil {
-      return "exempt managed control planes from the requirement, or suppress this finding"
-    }
-    return cluster.isControlPlaneComplete
-      ? "add the missing config, or state the fact in a spec; `haplan table` lists all unknowns"
-      : "pass --control-planes N, or add a file that lists the control-plane nodes"
   }
 }

@@ -1,0 +1,56 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import FormatSupport
+internal import Syntax
+
+extension Cluster {
+  /// Returns whether a mention leaves a component's setting in doubt.
+  ///
+  /// - Parameter isParsed: Whether a reader has made a fact of the mention, although no cluster uses that.
+  func mayBeChanged(by mention: SettingMention, of component: Component, isParsed: Bool)
+    -> Bool
+  {
+    let setting = mention.setting
+    guard stated.managedProvider == nil else { return false }
+    if setting == .clusterInit { return mention.value != "false" && mayHaveOtherDatastore }
+    if setting == .datastore { return mayHaveOtherDatastore }
+    if setting == .etcdServers || component == .etcd, stated.otherDatastore != nil { return false }
+
+    let replicas = invocations(of: component)
+    let sets = flagSets.filter { $0.component == component }
+    let isSeenRunning = !replicas.isEmpty && replicas.allSatisfy(\.isRunning)
+    let isStatedByUser = sets.contains { $0.format == .haplan && $0.flag(setting.flag) != nil }
+    // The mention is in a script or a template for the command lines that were read.
+    let isSourceOfFacts = isParsed && sets.contains(where: \.isCommandLine)
+    guard !isSeenRunning, !isStatedByUser, !isSourceOfFacts else { return false }
+
+    guard let value = mention.value else { return true }
+    let empty = Invocation(component: component, machine: nil, layers: [], sets: [])
+    return !(replicas.isEmpty ? [empty] : replicas).allSatisfy { has(value, for: setting, in: $0) }
+  }
+
+  /// Returns whether a command line has a value already, or would have it by default.
+  private func has(_ value: String, for setting: DecidingSetting, in replica: Invocation) -> Bool {
+    let stated = replica.flag(setting.flag)?.flag.text
+    switch setting {
+    case .leaderElection:
+      return GoBool.parse(value) == GoBool.parse(stated ?? "\(LeaderElection.electsByDefault)")
+    case .lease, .renewDeadline, .retryPeriod:
+      let standard = LeaderElection.Timing(rawValue: setting.flag)?.standard
+      let effective = stated.map { try? GoDuration.parse($0).get() } ?? standard
+      return effective != nil && effective == (try? GoDuration.parse(value).get())
+    case .heartbeat: return value == stated ?? "\(defaultEtcdTiming.heartbeat)"
+    case .electionTimeout: return value == stated ?? "\(defaultEtcdTiming.election)"
+    case .etcdServers, .datastore, .clusterInit: return value == stated
+    }
+  }
+
+  /// Whether k3s or RKE2 runs the cluster, and only the absence of a setting decides its datastore.
+  private var mayHaveOtherDatastore: Bool {
+    let isRunning = formats.contains { $0.has(.showsRunningCluster) }
+    let isExternal =
+      stated.otherDatastore != nil && !stated.usesSQLite || etcd.topology?.value == .external
+    return [.k3s, .rke2].contains(managingTool) && !isRunning && !isExternal
+      && stated.declaration?.datastore == nil
+  }
+}
