@@ -19,10 +19,11 @@ import Testing
     let original = item.reading.evaluate([cluster])[0]
     var before = original.summary
     before.headline = original.designSummary.headline
-    return (
-      before, spec.reading.evaluate([converted])[0].summary,
-      conversion.notices.joined(separator: "\n")
-    )
+    var after = spec.reading.evaluate([converted])[0].summary
+    // The errors are in the order of their lines, which the conversion changes.
+    before.errors.sort()
+    after.errors.sort()
+    return (before, after, conversion.notices.joined(separator: "\n"))
   }
 
   @Test func `a spec loses nothing`() throws {

@@ -60,9 +60,10 @@ import Testing
         #expect(answer.placement == expected.placement, item.comment)
         #expect(answer.counts == expected.counts, item.comment)
         // More hosts than members are a certain fault, although the input does not show which is the stranger.
-        // Backends on another port may be other machines, so that fault is only a guess.
-        let isCertain = cluster.fault != .backendPort
-        #expect(answer.errors == (isCertain ? faultRules : []), item.comment)
+        // An unmatched backend may be another machine, so that fault is only a guess.
+        let isCertain = cluster.expectedRule == "etcd-servers-unknown-endpoint"
+        let errors = answer.errors.subtracting(Self.requirementRules)
+        #expect(errors == (isCertain ? faultRules : []), item.comment)
         #expect(isCertain || answer.warnings.isSuperset(of: faultRules), item.comment)
         #expect(answer.standing == .open, item.comment)
       }

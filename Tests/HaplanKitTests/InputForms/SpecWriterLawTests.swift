@@ -63,9 +63,12 @@ import Testing
       let goals = [cluster, result].map { Assessment($0).requirements.count }
       #expect(goals[0] == goals[1] && !text.contains("**"), "\(item.name)")
       if !text.contains("# Conversion note: the spec") || item.name.hasPrefix("description") {
-        #expect(
-          Set(answer(item, cluster).dropLast()) == Set(answer(spec, result).dropLast()),
-          "\(item.name)")
+        // The spec states what the description left to a guess, and its note says so.
+        let settled = text.contains("# Conversion note: the spec") ? ["requirement-unproven"] : []
+        let errors = [answer(item, cluster), answer(spec, result)].map {
+          Set($0.dropLast()).subtracting(settled)
+        }
+        #expect(errors[0] == errors[1], "\(item.name)")
       }
       if !text.contains("# Conversion note") {
         #expect(answer(item, cluster).last == answer(spec, result).last, "\(item.name)")
