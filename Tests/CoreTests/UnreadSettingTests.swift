@@ -98,6 +98,10 @@ import Testing
     harmless(
       "report.json", "{\"formatVersion\": \"1\", \"fix\": \"kube-scheduler --\(lease)=90s\"}"),
     harmless("e2e.sh", "k3d cluster create --k3s-arg --kube-scheduler-arg=\(lease)=90s\n"),
+    harmless(
+      "schema.json",
+      "{\"$schema\": \"https://json-schema.org/schema\", \"examples\": [\"--etcd-servers=http://a:2379\"]}"
+    ),
     harmless("raft.conf", "election-timeout = 9000\n"),
     harmless("groups.yml", "etcd_servers: [db1, db2]\n"),
     harmless(

@@ -66,6 +66,10 @@ struct NextSteps {
 
   /// Returns the step that provides one kind of fact, whether or not a summary would ask for it.
   mutating func step(providing topic: MissingFact.Topic) -> NextStep? {
+    // The number of nodes comes first, because it decides which files form the cluster.
+    let dependsOnNodes = [.members, .machines, .clientAccess, .vip].contains(topic)
+    if dependsOnNodes, !cluster.isControlPlaneComplete, !assessment.isEtcdOnly { return nil }
+
     switch topic {
     case .nodeCount, .hiddenControlPlane:
       confirmGuessedCount()

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Foundation
 import HaplanKit
 import Reporting
@@ -68,10 +69,16 @@ struct StepTaker {
       editCluster(in: spec) { [self] in placing(names, at: "zone", in: $0) }
     // This command changes no input, and `PrintedCommandLawTests` runs it. The step beside it must settle the count.
     case .growSingleNode: break
-    case .placeDependencies(let names, _, let spec):
+    case .placeDependencies(let names, let level, let spec):
+      let domains = Set(cluster.places.filter { $0.level == level }.flatMap(\.names)).sorted()
+        .joined(separator: ", ")
       editCluster(in: spec) { document in
         var result = document
-        let hosts = YAMLTree.documents(step.text.components(separatedBy: "`")[1])[0]
+        // A dependency in a single failure domain would be a single point of failure.
+        let placeholder = level.map { "[\($0.uppercased())]" } ?? "[]"
+        let line = step.text.components(separatedBy: "`")[1].replacing(
+          placeholder, with: "[\(domains)]")
+        let hosts = YAMLTree.documents(line)[0]
         result["spec"]?["dependencies"] = .list(
           (document["spec"]?["dependencies"]?.items ?? []).map {
             names.contains($0["name"]?.string ?? "")

@@ -26,7 +26,9 @@ extension Cluster {
 
     guard let value = mention.value else { return true }
     let empty = Invocation(component: component, machine: nil, layers: [], sets: [])
-    return !(replicas.isEmpty ? [empty] : replicas).allSatisfy { has(value, for: setting, in: $0) }
+    // A replica whose files are missing has no value to compare.
+    let known = replicas.filter { $0.flag(setting.flag) != nil || $0.incompletenessReason == nil }
+    return !(known.isEmpty ? [empty] : known).allSatisfy { has(value, for: setting, in: $0) }
   }
 
   /// Returns whether a command line has a value already, or would have it by default.

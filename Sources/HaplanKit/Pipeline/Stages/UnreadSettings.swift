@@ -76,13 +76,13 @@ struct UnreadSettings {
       reading.limit.isIllustration && !PathClassifier.isPipeline(file.path)
       || PathClassifier.isSample(file.path, below: root)
       || PathClassifier.isAmongNotes(file.path, below: root)
-    return !isIllustration && reading.backup == nil && !isReport(file)
+    return !isIllustration && reading.backup == nil && !isSchemaOrReport(file)
       && !isForOtherProgram(String(file.path.trimmingPrefix(root + "/")))
   }
 
-  /// Returns whether a file is a JSON report of haplan or of another linter, whose messages quote flags.
-  private static func isReport(_ file: SourceFile) -> Bool {
-    let keys: [StaticString] = ["\"formatVersion\"", "\"check_name\"", "sarif"]
+  /// Returns whether a file is a JSON schema or a linter's report, which only quote flags.
+  private static func isSchemaOrReport(_ file: SourceFile) -> Bool {
+    let keys: [StaticString] = ["\"formatVersion\"", "\"check_name\"", "sarif", "json-schema.org"]
     let head = Array(file.bytes.prefix(1024))
     return head.first?.isOne(of: "{[") == true
       && keys.contains { ByteSearch.contains($0, in: head) }
