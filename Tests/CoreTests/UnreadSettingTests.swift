@@ -125,6 +125,21 @@ import Testing
     #expect(config.contains("controllerManager:") && !config.contains("scheduler:"), "\(config)")
   }
 
+  @Test func `the table lists the files that the summary only counts`() throws {
+    var files = Self.kubeadm
+    let flags = ["scheduler", "controller-manager"].flatMap { component in
+      ["lease-duration", "renew-deadline", "retry-period"].map {
+        "kube-\(component) --leader-elect-\($0)=9s"
+      }
+    }
+    for (index, flag) in flags.enumerated() { files["tune\(index).sh"] = "add-flag \(flag)\n" }
+
+    let page = try TemporaryDirectory(files: files).haplan("table -o markdown .").stdout
+    for index in flags.indices {
+      #expect(page.ranges(of: "tune\(index).sh:1").count == 1, "\(page)")
+    }
+  }
+
   @Test func `a mention belongs to the nearest cluster`() throws {
     var files = ["east/tune.sh": Self.script]
     for name in ["east", "west"] {

@@ -95,9 +95,6 @@ public struct MissingFact: Sendable, Hashable {
     self.init(unevaluated: topic.rawValue, message, at: span, evaluation: evaluation)
   }
 
-  /// Returns whether two facts are the same one, which several machines may report.
-  public func isSameFact(as other: MissingFact) -> Bool { fact == other.fact }
-
   /// Whether the fact is about the machines' failure domains.
   public var isAboutDomains: Bool { topic == .failureDomains }
 }

@@ -145,7 +145,7 @@ struct Headline {
   /// Returns whether a missing fact is the reason that the headline gives for an unknown tolerance.
   func isReason(_ gap: MissingFact) -> Bool {
     switch claim {
-    case .hidden(let reportedGap): return reportedGap.isSameFact(as: gap)
+    case .hidden(let reportedGap): return reportedGap.topic == gap.topic
     case .outcome where assessment.hasSinglePointDespiteDoubt: return false
     case .outcome:
       let status = assessment.status(of: .controlPlane)

@@ -213,7 +213,7 @@ extension Cluster {
 extension Unknown {
   fileprivate func describes(_ gap: MissingFact) -> Bool {
     switch self {
-    case .input(let missing): missing.isSameFact(as: gap)
+    case .input(let missing): missing == gap
     case .nodeCount: gap.topic == .nodeCount
     case .clientAccess, .balancerRedundancy, .endpoint: gap.topic == .clientAccess
     case .tolerance(let domainType, let unplaced, _):
