@@ -198,7 +198,7 @@ struct FixConflict {
       let isKnown =
         topologyProposal?.topology.map { isKnownByRule(error, before: $0) }
         ?? isKnownByPlace(place, key: key)
-      // A requirement that was not met is no worse for being unproven.
+      // An unmet requirement that becomes unproven is not a new fault.
       let wasUnmet =
         error.rule == Catalog.unprovenRequirement.name
         && oldErrors.contains([error.cluster, Catalog.unmetRequirement.name])

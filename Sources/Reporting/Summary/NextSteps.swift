@@ -232,7 +232,7 @@ struct NextSteps {
       askNodeCount(flagValue: max(3, nodeCount))
     }
 
-    // The etcd members are no question until the datastore is known.
+    // Do not ask for the etcd members until the datastore is known.
     if cluster.stated.unreadSettings.contains(where: \.setting.selectsDatastore) { return }
 
     for condition in cluster.conditions {

@@ -57,7 +57,7 @@ package enum SeverityCap: CaseIterable, Sendable {
     case .serverTable:
       return rule.category == .loadBalancer && cluster.stated.serverTable == violation.span.file
     case .weakSource:
-      // A spec is written for haplan, so it is no guess even among examples.
+      // A spec is written for haplan, so it is not a guess even among examples.
       let isSpec = cluster.formats.contains(.haplan) && !cluster.stated.isDescription
       return view.examples.contains(violation.span.file) && !isSpec && !cluster.areNodesConfirmed
     case .incompleteInput: return violation.basis == .seen

@@ -71,7 +71,7 @@ struct UnreadSettings {
     if isUsed { return true }
 
     guard let reading, let root = reading.origin.root else { return false }
-    // A CI job is no source of facts, but it may change a real cluster.
+    // A CI job is not a source of facts, but it may change a real cluster.
     let isIllustration =
       reading.limit.isIllustration && !PathClassifier.isPipeline(file.path)
       || PathClassifier.isSample(file.path, below: root)

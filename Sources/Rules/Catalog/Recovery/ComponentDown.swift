@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct ComponentDown: Rule {
-  private static let noMarginGrade = Grade.mistake.only("no further failure is tolerated")
+  private static let noMarginGrade = Grade.mistake.only("another failure causes an outage")
   private static let outageGrade = Grade.refused.only("a control-plane service is down")
 
   static let about = RuleMetadata(
