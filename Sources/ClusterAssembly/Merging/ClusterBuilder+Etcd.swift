@@ -14,7 +14,7 @@ extension ClusterBuilder {
   var endpointLists: [EndpointList] {
     let flags = flagSets.compactMap { set -> EndpointList? in
       guard set.component == .apiServer, let flag = set.flag("etcd-servers"),
-        let endpoints = flag.list(in: file(flag.valueSpan.file))
+        !isOverriddenOnEveryNode(set), let endpoints = flag.list(in: file(flag.valueSpan.file))
       else { return nil }
       return EndpointList(span: flag.valueSpan, endpoints: endpoints, machine: set.machines.name)
     }
@@ -22,6 +22,15 @@ extension ClusterBuilder {
       + documents.compactMap(\.part.endpointList).map {
         EndpointList(span: $0.span, endpoints: $0.value, machine: nil)
       }
+  }
+
+  /// Returns whether a spec's common `--etcd-servers` applies to no node, because each has its own.
+  private func isOverriddenOnEveryNode(_ common: FlagSet) -> Bool {
+    guard common.format == .haplan, common.machines == .all else { return false }
+
+    let own = flagSets.filter { $0.component == .apiServer && $0.flag("etcd-servers") != nil }
+    let names = Set(nodes.filter(\.isControlPlane).map(\.name))
+    return !names.isEmpty && names.isSubset(of: own.compactMap(\.machines.name))
   }
 
   /// The items of each known `--etcd-servers` value as written. Unlike `endpointLists`, they keep their

@@ -133,6 +133,17 @@ extension Cluster {
     return checks.first { answer(to: $0).passes == false }
   }
 
+  /// The nodes that are the only known backend of a load balancer whose other backends may be API servers too.
+  public var nodesBesideUnresolvedBackends: [Node] {
+    balancers.compactMap { balancer in
+      let known = apiServers(behind: balancer)
+      guard known.count == 1, balancer.listedBackends.contains(where: mayBeAPIServer) else {
+        return nil
+      }
+      return apiServers[known[0]].node.map { nodes[$0] }
+    }
+  }
+
   /// Returns whether an unmatched backend may still be an API server. A host name can resolve to
   /// any machine, and an IP address can belong to a node whose address is unknown.
   private func mayBeAPIServer(_ backend: Backend) -> Bool {

@@ -89,7 +89,7 @@ extension NextStep {
       self = .declare(settings, entry)
     } else if mayLackNodes {
       self = .passNodeCount(cluster.controlPlaneNodes.count)
-    } else if mayLackMachines, !mayLackBalancers {
+    } else if mayLackMachines, !mayLackBalancers, cluster.etcd.basis != .stated {
       self = .add(cluster.memberListing, config: entry?.existing == .entry ? entry?.config : nil)
     } else if mayLackBalancers {
       self = .mergeSpec([BalancerSuggestion(cluster: cluster).settingAsFound])

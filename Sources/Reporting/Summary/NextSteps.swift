@@ -70,6 +70,9 @@ struct NextSteps {
     let dependsOnNodes = [.members, .machines, .clientAccess, .vip].contains(topic)
     if dependsOnNodes, !cluster.isControlPlaneComplete, !assessment.isEtcdOnly { return nil }
 
+    // The members of a split etcd have listed themselves already. Only a repair changes what they list.
+    if cluster.etcdFault?.fault == .split, [.nodeCount, .members].contains(topic) { return nil }
+
     switch topic {
     case .nodeCount, .hiddenControlPlane:
       confirmGuessedCount()

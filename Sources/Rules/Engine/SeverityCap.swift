@@ -17,6 +17,8 @@ package enum SeverityCap: CaseIterable, Sendable {
   case assumedEtcd
   /// The failure domains were guessed from the names in an inventory, or copied from one node.
   case guessedDomains
+  /// A load balancer's other backends have names that haplan cannot match to a node.
+  case unresolvedBackend
   /// A table of machines may omit a load balancer.
   case serverTable
   /// No cluster is known to run from the file, such as notes, an example or an unused template.
@@ -54,6 +56,9 @@ package enum SeverityCap: CaseIterable, Sendable {
     case .guessedDomains:
       return rule.category == .failureDomain && !cluster.areNodesConfirmed
         && cluster.stated.guesses.contains { $0.value.guessedDomainType == violation.risk.type }
+    case .unresolvedBackend:
+      return rule.reportsSinglePoints && cluster.apiServers.count > 1
+        && cluster.nodesBesideUnresolvedBackends.contains { $0.span == violation.span }
     case .serverTable:
       return rule.category == .loadBalancer && cluster.stated.serverTable == violation.span.file
     case .weakSource:

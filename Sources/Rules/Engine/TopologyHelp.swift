@@ -25,15 +25,26 @@ extension Finding {
   }
 
   /// Returns whether the finding rules out the change of topology that produced it. A made-up value does
-  /// not, nor does a failure domain that was a single point of failure before, but hidden by another one.
+  /// not, nor does a machine or a failure domain that was a single point of failure before, but hidden by another one.
   package func rulesOutChange(to original: Assessment) -> Bool {
     guard severity == .error, !Catalog.rulesOfMadeUpValues.contains(rule) else { return false }
-    guard original.cluster.levels.contains(risk.type), !risk.names.isEmpty else { return true }
 
-    let fatalDomains = original.singlePointsOfFailure(of: .controlPlane).certain.filter {
-      $0.failureClass == .domain(risk.type)
+    // The timings of a replica that does not start are only compared once its own fix is applied.
+    let cluster = original.cluster
+    let awaitsStartupFix = Component.electing.flatMap(cluster.invocations).contains {
+      !cluster.starts($0)
     }
-    return !Set(risk.names).isSubset(of: fatalDomains.map(\.name))
+    if awaitsStartupFix, category == .leaderElection, !canStopService { return false }
+
+    let failureClass = FailureClass(risk.type)
+    guard failureClass == .machine || cluster.levels.contains(risk.type), !risk.names.isEmpty else {
+      return true
+    }
+
+    let fatal = original.singlePointsOfFailure(of: .controlPlane).certain.filter {
+      $0.failureClass == failureClass
+    }
+    return !Set(risk.names).isSubset(of: fatal.map(\.name))
   }
 
   /// Whether the finding says that the cluster lacks redundancy.

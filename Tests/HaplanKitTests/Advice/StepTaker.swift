@@ -27,6 +27,8 @@ struct StepTaker {
     case .declare(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
     case .selectGroup(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
     case .selectFile(_, _, let config), .raiseSeverity(_, let config): edit(config) { $0 + pasted }
+    // This owner edits only YAML files, and not a code block in a page.
+    case .editSpec(_, let path, _) where PathName.isPage(path): return false
     case .editSpec(_, let path, hasHeader: false):
       editCluster(in: path) {
         $0.merging(YAMLTree.documents(pasted)[0], sections: ["controlPlane"])
@@ -115,7 +117,7 @@ struct StepTaker {
           let value =
             switch setting {
             case .leaderElection: "true"
-            case .lease: "90s"
+            case .lease: "150s"
             case .renewDeadline: "10s"
             case .retryPeriod: "2s"
             case .etcdServers: "'\(urls.joined(separator: ","))'"
@@ -340,6 +342,10 @@ extension NextStep {
       return settings.map { setting in
         switch setting {
         case .nodeCount(let count): return .nodeCount(max(3, count))
+        // The step shows a placeholder, and a healthy cluster has its nodes in three zones.
+        case .nodeZones(let zones) where Set(zones).count < 3:
+          let names = (zones + ["second", "third"]).uniqued
+          return .nodeZones(zones.indices.map { names[$0 % 3] })
         case .endpoint(let address, _): return .endpoint(address, isSeen: true)
         case .balancers(let kind, let count, let level, let domains, let vip, _):
           return .balancers(

@@ -148,6 +148,7 @@ import Testing
       let labels = failed.map { $0[0].isDomain ? $0[0].label : Element(.machine, $0[0].name).label }
       #expect(labels.allSatisfy { points.contains($0) == isFatal }, "\(row): \(comment)")
     }
-    #expect(points.isEmpty != page.markdown.contains(/\| \*\*(down|API|kubelets)/), comment)
+    #expect(
+      points.isEmpty != page.markdown.contains(/\| \*\*(down|API(?! servers)|kubelets)/), comment)
   }
 }

@@ -79,14 +79,21 @@ struct LeaderElectDurationsDiffer: Rule {
     return lease > 0
   }
 
-  /// Returns a fix that applies the majority's lease duration, or else the longest, to all
-  /// replicas. Returns `nil` if a replica to change lacks the flag, has unknown timings, or needs a
-  /// longer lease.
+  /// Returns a fix that applies the majority's lease duration to all replicas, or else the longest.
   private func fixAligningLeases(of elections: [LeaderElection], _ view: ClusterView) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
-    guard let targetLease = leases.majority ?? leases.max(),
-      let reference = elections.first(where: { $0.lease.value == targetLease })
-    else { return nil }
+    return [leases.majority, leases.max()].compactMap(\.self).uniqued.firstResult {
+      fix(setting: $0, on: elections, view)
+    }
+  }
+
+  /// Returns `nil` if a replica to change lacks the flag, has unknown timings, or needs a longer lease.
+  private func fix(setting targetLease: Int64, on elections: [LeaderElection], _ view: ClusterView)
+    -> Fix?
+  {
+    guard let reference = elections.first(where: { $0.lease.value == targetLease }) else {
+      return nil
+    }
 
     if let shared = reference.timings {
       let component = reference.invocation.component
