@@ -73,7 +73,8 @@ struct InputOptions: ParsableArguments {
   var isolated = false
 
   @ArgumentParser.Flag(
-    help: "Treat templates and unsupported files in a directory as errors.")
+    help: "Fail on templates and unsupported files in a directory (in diff, on those that changed)."
+  )
   var strict = false
 
   @ArgumentParser.Flag(

@@ -27,8 +27,8 @@ extension InputGatherer {
 
     /// The files below the directory that are in git's index, and their directories. Git never ignores these.
     lazy var tracked: Set<String> = {
-      let command = ["git", "-c", "core.fsmonitor=false", "-C", directory, "ls-files", "-z"]
-      let paths = ((try? System.run(command))?.output ?? []).split(separator: 0)
+      let paths = ((try? System.git(["ls-files", "-z"], in: directory))?.output ?? []).split(
+        separator: 0)
       return Set(
         paths.flatMap { PathName.ancestorDirectories(from: String(decoding: $0, as: UTF8.self)) })
     }()

@@ -45,6 +45,8 @@ struct IndentedText {
     }
   }
 
+  var lineCount: Int { map.lineCount }
+
   func line(at offset: Int) -> Int { map.position(of: offset).line }
 
   func range(ofLine line: Int) -> Range<Int> { map.range(ofLine: line) }

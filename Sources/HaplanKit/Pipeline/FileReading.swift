@@ -86,6 +86,18 @@ struct FileReading: Sendable {
     return !documents.isEmpty || !isExampleOrBackup
   }
 
+  /// Whether the file may change a real cluster, unlike a sample, a backup or notes.
+  var mayBeDeployed: Bool {
+    guard let root = origin.root else { return true }
+
+    // A CI job is not a source of facts, but it may change a real cluster.
+    let isIllustration =
+      limit.isIllustration && !PathClassifier.isPipeline(file.path)
+      || PathClassifier.isSample(file.path, below: root)
+      || PathClassifier.isAmongNotes(file.path, below: root)
+    return !isIllustration && backup == nil
+  }
+
   /// Reads one input, and applies the decision of `FileRules` to it.
   ///
   /// - Parameters:

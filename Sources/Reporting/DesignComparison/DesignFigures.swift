@@ -13,15 +13,19 @@ struct DesignFigures {
     let assessment = design.assessment
     let table = assessment.isPartial ? nil : ComponentTable(assessment)
 
-    addSize(assessment)
-    addTolerance(assessment, components: table?.rows ?? [])
-    if let table { addFailover(assessment, table: table) }
-    addSmallestOutage(assessment)
-    if let (percentage, downtime) = design.described.availabilityWords {
-      add("availability", .result, "API availability", DesignFigure(percentage))
-      add("downtime", .result, "downtime", DesignFigure(downtime))
+    for figure in ComparableFigure.all {
+      switch figure {
+      case .parts: addMachines(assessment)
+      case .etcd: addEtcd(assessment)
+      case .outages: addSmallestOutage(assessment)
+      case .tolerance(.controlPlane): addTolerance(assessment, components: table?.rows ?? [])
+      case .availability(.apiWrite): addAvailability(design.described)
+      case .times: if let table { addFailover(assessment, table: table) }
+      case .requirements: addRequirements(design.requirements)
+      // The tolerances of the whole control plane stand for these, and name their causes.
+      case .status, .tolerance, .singlePoints, .availability, .replicas, .missingFacts: continue
+      }
     }
-    addRequirements(design.requirements)
 
     // An unmet requirement has its own row, whichever design states it.
     let errors = design.summary.errors.count { $0 != Catalog.unmetRequirement.name }
@@ -47,6 +51,12 @@ struct DesignFigures {
       DesignFigure(isDown ? "already down" : outage ?? "unknown"))
   }
 
+  private mutating func addAvailability(_ assessment: Assessment) {
+    guard let (percentage, downtime) = assessment.availabilityWords else { return }
+    add("availability", .result, "API availability", DesignFigure(percentage))
+    add("downtime", .result, "downtime", DesignFigure(downtime))
+  }
+
   private mutating func addRequirements(_ results: [RequirementResult]) {
     for result in results {
       let meaning: DesignFigure.Meaning? =
@@ -57,9 +67,8 @@ struct DesignFigures {
     }
   }
 
-  private mutating func addSize(_ assessment: Assessment) {
+  private mutating func addMachines(_ assessment: Assessment) {
     let cluster = assessment.cluster
-    let etcd = EtcdFacts(cluster)
     func figure(_ count: Int) -> DesignFigure {
       cluster.isControlPlaneComplete
         ? DesignFigure("\(count)", meaning: .count(count)) : DesignFigure("at least \(count)")
@@ -74,7 +83,13 @@ struct DesignFigures {
       "nodes", .size, "control-plane nodes",
       figure(cluster.nodes.indices.count(where: cluster.isControlPlaneNode)))
     addLoadBalancers(assessment)
+  }
+
+  private mutating func addEtcd(_ assessment: Assessment) {
+    let cluster = assessment.cluster
     guard cluster.datastoreName == nil else { return }
+
+    let etcd = EtcdFacts(cluster)
     let members = etcd.voters.map { "\($0) (\(cluster.etcd.quorum))" } ?? "unknown"
     add("members", .size, "etcd members (quorum)", DesignFigure(members))
     add(

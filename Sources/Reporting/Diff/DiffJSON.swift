@@ -6,13 +6,29 @@ package enum DiffJSON {
   /// The encoder and schema (`schema diff-report`).
   package static var form: JSONForm<DiffReport> {
     .report("The output of haplan diff -o json.") {
-      $0.key("worse", .boolean, "Whether there is a regression that is not accepted.") {
+      $0.key(
+        "worse", .boolean,
+        "Whether there is a regression or a deciding change that is not accepted."
+      ) {
         $0.isWorse
       }
       $0.key("clusters", .list(of: cluster), "The clusters of both sides, by name.") { $0.entries }
       $0.key("notCompared", .list(of: .text), "The changed files whose effect is unknown.") {
         $0.uncompared
       }
+      $0.key(
+        "decidingChanges", .list(of: decidingChange),
+        "The changed lines that may decide the control plane, and that were not compared."
+      ) { $0.decidingChanges }
+    }
+  }
+
+  private static var decidingChange: JSONForm<DiffReport.DecidingChange> {
+    .object("A run of changed lines.") {
+      $0.key("path", .text, "The file.") { $0.path }
+      $0.key("removed", .texts, "The old lines, with possible secrets hidden.") { $0.removed }
+      $0.key("added", .texts, "The new lines, with possible secrets hidden.") { $0.added }
+      $0.key("accepted", .boolean, "Whether a suppression accepts the change.") { $0.isAccepted }
     }
   }
 
@@ -46,6 +62,7 @@ package enum DiffJSON {
       $0.optional("toGuard", .text, "The step that would guard the cluster.") {
         $0.blindSpot?.step.text
       }
+      $0.key("causes", .texts, "The changes to the config of a failing cluster.") { $0.causes }
       $0.key("files", .texts, "The files whose changes cause the worse figures.") { $0.files }
       $0.key("reasons", .texts, "The reasons that new suppressions give.") { $0.reasons }
       $0.key("notices", .texts, "Remarks on the change that do not make it fail.") { $0.notices }

@@ -11,6 +11,11 @@ package enum DiffMarkdown {
       if entry.isShown { lines += [""] + block(entry) }
       if let blindSpot = entry.blindSpot { lines += [""] + block(blindSpot, of: entry.name) }
     }
+    for file in report.decidingFiles {
+      lines +=
+        ["", Markdown.escaped(file.heading.capitalizedFirst), ""]
+        + file.lines.map { "    " + Visible.text($0) }
+    }
     for help in report.help {
       lines += ["", help.sentence(escapingName: Markdown.escaped)]
       if !help.lines.isEmpty { lines += [""] + help.lines.map { "    " + Visible.text($0) } }
@@ -25,7 +30,10 @@ package enum DiffMarkdown {
 
   private static func block(_ entry: DiffReport.Entry) -> [String] {
     let escaped = Markdown.escaped
-    var lines = ["### \(escaped(entry.title))\(entry.mark)", ""]
+    var lines = ["### \(escaped(entry.title))\(entry.mark)\(escaped(entry.causeSuffix))", ""]
+    if !entry.removedMachines.isEmpty {
+      lines += ["Removed: \(escaped(Words.truncated(entry.removedMachines, after: 5)))", ""]
+    }
     for (side, summary) in entry.shownSummaries {
       lines += ["\(side.capitalizedFirst): \(escaped(summary.title))", ""]
       if !summary.lines.isEmpty { lines += summary.markdownItems() + [""] }

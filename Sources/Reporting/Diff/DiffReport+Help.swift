@@ -33,14 +33,14 @@ extension DiffReport {
       ? [Help(text: "Replace each marked value with the real one, and delete its comment.")] : []
     var commands: [String] = []
     var comments: [String] = []
-    var incomplete: [String] = []
+    var incomplete: [Entry] = []
     for entry in worse {
       switch entry.acceptance {
       case .command(let command): commands.append(command.text)
       case .comments(let own): comments += own.map { "\($0.place)  \($0.text)" }
       case .impossible, nil: continue
       }
-      if entry.hasUnexplainedRegression { incomplete.append(entry.name) }
+      if entry.hasUnexplainedRegression { incomplete.append(entry) }
     }
 
     let steps = [
@@ -51,15 +51,15 @@ extension DiffReport {
       Help(text: "If this is deliberate, add each comment above its line:", lines: comments),
     ]
     let others = worse.filter { $0.acceptance == nil }.map(\.helpWithoutNewComment).uniqued
-    let additions = incomplete.map { name in
+    let additions = incomplete.map { entry in
       Help(
-        cluster: name,
+        cluster: entry.name,
         text:
-          "has another regression, so also add `# haplan: ignore[regression] REASON` to its config."
+          "has another regression, so also add `# haplan: ignore[regression] REASON` to \(entry.placeForComment)."
       )
     }
     return replacement + others.map { Help(text: $0) } + steps.filter { !$0.lines.isEmpty }
-      + additions
+      + additions + helpForOpenChanges
   }
 }
 
@@ -72,9 +72,8 @@ extension DiffReport.Entry {
         : "If this is deliberate, update the baseline: `haplan check --write-baseline`."
     }
 
-    // A file that is gone or superseded cannot hold the comment.
-    let isRemoval = change == .removed || facts.contains { $0.metric == .nodesFound }
-    return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
-      + "\((isRemoval ? nil : fileForComment) ?? ".haplan.yaml")."
+    return "If this is deliberate, add `# haplan: ignore[regression] REASON` to \(placeForComment)."
   }
+
+  fileprivate var placeForComment: String { fileForComment ?? ".haplan.yaml" }
 }

@@ -6,11 +6,24 @@ extension DiffReport {
     guard unreadable.isEmpty else {
       return "could not compare \(Words.few(unreadable)), because of an input problem"
     }
-    guard uncompared.isEmpty else {
-      let files = "not compared: \(Words.truncated(uncompared, after: 5))"
-      return entries.contains { $0.isCounted } ? "\(totals); \(files)" : files
-    }
-    return totals
+
+    let decidingPaths = Set(decidingChanges.map(\.path))
+    let otherPaths = uncompared.filter { !decidingPaths.contains($0) }
+    let files = otherPaths.isEmpty ? nil : "not compared: \(Words.truncated(otherPaths, after: 5))"
+    let changes =
+      if !openChanges.isEmpty {
+        "\(Words.counted(openChanges.count, "change")) could not be compared"
+      } else {
+        decidingChanges.isEmpty
+          ? nil as String?
+          : "\(Words.counted(decidingChanges.count, "change")) accepted as harmless"
+      }
+
+    let hasTotals =
+      openChanges.isEmpty
+      ? entries.contains(where: \.isCounted) || files == nil && changes == nil
+      : entries.contains(where: \.isWorse)
+    return [hasTotals ? totals : nil, changes, files].compactMap(\.self).joined(separator: "; ")
   }
 
   private var totals: String {

@@ -170,7 +170,11 @@ package struct DiffReport {
     package var notices: [String] = []
     /// The files whose changes cause the worse figures, relative to the sides.
     package var files: [String] = []
-    /// The file that can hold a comment about the cluster, if there is one besides `.haplan.yaml`.
+    /// The changes to the config of a failing cluster, in phrases such as `load balancers 2 → 1`.
+    package var causes: [String] = []
+    /// The machines that a failing cluster has lost, each with the path that had it.
+    package var removedMachines: [String] = []
+    /// The changed file that can hold a comment about the cluster, if there is one besides `.haplan.yaml`.
     package var fileForComment: String?
     /// The limits of the comparison, if the cluster is not guarded.
     package var blindSpot: BlindSpot?
@@ -292,6 +296,9 @@ package struct DiffReport {
     /// The heading of the entry.
     var title: String { isCluster ? name : "Findings outside the clusters" }
 
+    /// The causes after a colon, or nothing.
+    var causeSuffix: String { causes.isEmpty ? "" : ": " + causes.joined(separator: ", ") }
+
     /// ` (new)`, ` (removed)`, the kind of failure in parentheses, or nothing.
     var mark: String {
       switch change {
@@ -310,6 +317,9 @@ package struct DiffReport {
   /// The changed files that haplan does not evaluate, or for which a declaration stands in.
   package var uncompared: [String] = []
 
+  /// The changed lines that may decide the control plane, and that haplan cannot evaluate.
+  package var decidingChanges: [DecidingChange] = []
+
   /// The result of this comparison.
   package let outcome: Outcome
 
@@ -318,8 +328,8 @@ package struct DiffReport {
     self.outcome = outcome
   }
 
-  /// Whether anything got worse.
-  package var isWorse: Bool { entries.contains { $0.isWorse } }
+  /// Whether anything got worse, or may have.
+  package var isWorse: Bool { entries.contains { $0.isWorse } || !openChanges.isEmpty }
 
   /// The input problems that fail the run, for each side that has some.
   package var problems: [ProblemReport] = []

@@ -14,6 +14,9 @@ package enum DiffText {
         lines += block(blindSpot, of: entry.name, terminal) + [""]
       }
     }
+    for file in report.decidingFiles {
+      lines += terminal.paragraph(file.heading) + file.lines.map { "  " + terminal.shown($0) }
+    }
     for help in report.help {
       lines += terminal.paragraph(help.sentence()) + help.lines.map { "  " + terminal.shown($0) }
     }
@@ -40,12 +43,17 @@ package enum DiffText {
 
   private static func block(_ entry: DiffReport.Entry, _ terminal: Terminal) -> [String] {
     let theme = terminal.theme
-    var lines = ["\(theme.paint(terminal.shown(entry.title), .strong))\(entry.mark)"]
+    var lines = [
+      "\(theme.paint(terminal.shown(entry.title), .strong))\(entry.mark)\(terminal.shown(entry.causeSuffix))"
+    ]
     func add(_ word: String, _ role: Theme.Role?, _ text: String) {
       let padded = Terminal.padded(word, 8)
       lines += terminal.paragraph(
         text, first: "  " + theme.paint(padded, role),
         rest: String(repeating: " ", count: 10))
+    }
+    if !entry.removedMachines.isEmpty {
+      add("removed", .error, Words.truncated(entry.removedMachines, after: 5))
     }
     for (side, summary) in entry.shownSummaries {
       add("\(side):", nil, summary.title)

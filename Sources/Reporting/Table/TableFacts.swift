@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 package import FaultTolerance
 internal import Syntax
 
@@ -22,6 +22,18 @@ package struct TableFacts {
   /// The start of a line that records the longest time in which the VIP moves after a crash.
   package static let crashFailover = "vipFailoverAfterCrash "
 
+  /// The start of the line that records the `ClusterParts`.
+  package static let parts = "parts "
+
+  /// The start of a line that records a missing fact.
+  package static let unknown = "unknown "
+
+  /// The start of a clause that records a single point of failure.
+  package static let stoppedBy = "stopped by "
+
+  /// The start of a clause that records the share of time for which a service is down.
+  package static let unavailability = "unavailability "
+
   /// The cluster name, then one line per fact.
   package let lines: [String]
 
@@ -31,16 +43,62 @@ package struct TableFacts {
   package init(lines: [String]) { self.lines = lines }
 
   package init(_ assessment: Assessment) {
-    var lines = [Self.title(assessment), Self.etcdLine(of: assessment.cluster)]
-    lines += Service.allCases.map { Self.line(for: $0, in: assessment) }
-    lines += Self.replicaLines(of: assessment)
-    lines += Self.timingLines(of: assessment)
-    lines += assessment.unknowns.map { "unknown \(Self.plain("\($0.about) \($0.fact)"))" }
-    lines += RequirementResult.all(of: assessment).map {
-      Self.line(requirement: $0.id, status: $0.status.rawValue)
+    var lines = [Self.title(assessment)]
+    for figure in ComparableFigure.all {
+      let texts = Self.texts(of: figure, in: assessment)
+      // A service has one line, which starts with its status.
+      if let service = figure.service, figure != .status(service) {
+        lines[lines.count - 1] += texts.map { ", " + $0 }.joined()
+      } else {
+        lines += texts
+      }
     }
     self.lines = lines
     placement = Self.placement(in: assessment)
+  }
+
+  /// Returns the lines that record a figure, or its clauses in the line of its service.
+  private static func texts(of figure: ComparableFigure, in assessment: Assessment) -> [String] {
+    switch figure {
+    case .parts: return [line(for: ClusterParts(assessment.cluster))]
+    case .etcd: return [etcdLine(of: assessment.cluster)]
+    // The statuses and the tolerances show their effect.
+    case .outages: return []
+    case .status(let service): return ["\(service.rawValue) \(assessment.status(of: service).name)"]
+    case .tolerance(let service): return assessment.tolerance(of: service).compactMap(text)
+    case .singlePoints(let service):
+      return assessment.singlePointsOfFailure(of: service).certain.map {
+        stoppedBy + plain($0.label)
+      }
+    case .availability(let service):
+      guard assessment.status(of: service) == .works,
+        let share = assessment.unavailability(of: service)
+      else { return [] }
+      return ["\(unavailability)\(share)"]
+    case .replicas: return replicaLines(of: assessment)
+    case .times: return timingLines(of: assessment)
+    case .missingFacts: return assessment.unknowns.map { unknown + item(of: $0) }
+    case .requirements:
+      return RequirementResult.all(of: assessment).map {
+        line(requirement: $0.id, status: $0.status.rawValue)
+      }
+    }
+  }
+
+  /// Returns the words by which a missing fact is recorded, such as `cluster front-door`.
+  package static func item(of missing: MissingFact) -> String {
+    plain("\(missing.about) \(missing.fact)")
+  }
+
+  /// Returns a line such as `parts nodes 3, etcd-members 3, load-balancers 2, vip 10.0.0.9, domain zone 3`.
+  package static func line(for parts: ClusterParts) -> String {
+    let counts = [
+      "nodes \(parts.nodes)", "etcd-members \(parts.etcdMembers)",
+      "load-balancers \(parts.loadBalancers)",
+    ]
+    let vips = (parts.hasKubeVIP ? ["kube-vip"] : []) + parts.vips.map { "vip \(plain($0))" }
+    let domains = parts.domains.map { "domain \(plain($0.key)) \($0.value)" }.sorted()
+    return Self.parts + (counts + vips + domains).joined(separator: ", ")
   }
 
   /// Returns a line such as `etcd stacked members 3 voters 3 quorum 2`.
@@ -49,22 +107,6 @@ package struct TableFacts {
     let etcd = EtcdFacts(cluster)
     return "etcd \(etcd.topology) members \(text(etcd.members)) "
       + "voters \(text(etcd.voters)) quorum \(text(etcd.quorum))"
-  }
-
-  /// Returns a line such as `control-plane works, machine 1 of 3, stopped by zone:a`.
-  private static func line(for service: Service, in assessment: Assessment) -> String {
-    var parts = ["\(service.rawValue) \(assessment.status(of: service).name)"]
-    parts += assessment.tolerance(of: service).compactMap(text)
-
-    let singlePoints = assessment.singlePointsOfFailure(of: service).certain
-    parts += singlePoints.map { "stopped by \(plain($0.label))" }
-
-    if assessment.status(of: service) == .works,
-      let unavailability = assessment.unavailability(of: service)
-    {
-      parts.append("unavailability \(unavailability)")
-    }
-    return parts.joined(separator: ", ")
   }
 
   /// Returns lines such as `replicas api-server 3` if the control plane's status is unknown. Otherwise its
@@ -144,6 +186,9 @@ package struct TableFacts {
   /// The first line, which identifies the table.
   package var title: String { lines.first ?? "" }
 
+  /// The lines that record a machine, a failure domain or a VIP that the table prints.
+  package var printedLines: [String] { lines.filter { $0.hasPrefix(Self.printed) } }
+
   /// Returns the line that records the result of a requirement.
   package static func line(requirement id: String, status: String) -> String {
     "\(requirement)\(plain(id)) \(plain(status))"
@@ -186,39 +231,10 @@ package struct TableFacts {
   func wrapping(_ table: String) -> String {
     let checksum = Figures.sum(of: table, layout: .current)
 
-    // Record only the names that the table prints. Compare words, to ignore markup and escapes.
-    func words(in text: String) -> [Substring] { text.split { !$0.isLetter && !$0.isNumber } }
-    let tableWords = Set(words(in: table.filter { $0 != "\\" }))
-    let shown = placement.filter { words(in: $0.name).allSatisfy(tableWords.contains) }
+    let words = TableWords(table)
+    let shown = placement.filter { words.has($0.name) }
 
     let comment = ["\(Self.opening) \(checksum)"] + lines + shown.map(\.line) + [Self.closing]
     return ([TableLayout.current.marker, table] + comment).joined(separator: "\n")
-  }
-}
-
-/// Extracts the numbers and outcomes from a table, ignoring its wording.
-package enum Figures {
-  /// Returns a 64-bit FNV-1a checksum, in hex, of the numbers and outcomes in order.
-  package static func sum(of text: String, layout: TableLayout) -> String {
-    let all = figures(of: text, words: layout.outcomeWords).map { $0 + "\0" }.joined()
-    return String(Fingerprints.hash(all).prefix(16))
-  }
-
-  /// Returns the words that contain a digit, and those of `words` (such as "up") that are in a
-  /// Markdown or HTML table row. The line "Whole machines: …" of layouts up to 9 counts as a row.
-  static func figures(of text: String, words: Set<String>) -> [String] {
-    text.split(whereSeparator: \.isNewline).flatMap { line -> [String] in
-      let isRow =
-        line.hasPrefix("|") || line.hasPrefix("<t")
-        || line.hasSubstring("Whole machines: ")
-      let lineWords = line.unicodeScalars.split { !isAlphanumeric($0) }.map { String($0) }
-      return lineWords.filter { word in
-        word.utf8.contains(where: \.isDigit) || (isRow && words.contains(word))
-      }
-    }
-  }
-
-  private static func isAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
   }
 }

@@ -55,6 +55,9 @@ package struct Suppression: Sendable {
   /// Whether the suppression is a comment rather than an annotation.
   let isComment: Bool
 
+  /// Whether the suppression applies to its whole file.
+  package var coversFile: Bool { if case .file = scope { true } else { false } }
+
   /// Returns everything that the suppression says about one of its names, by which `diff` tells
   /// whether a change has added or reworded it.
   package func wording(of name: Name) -> String { "\(name.text()) \(limit) \(reason)" }

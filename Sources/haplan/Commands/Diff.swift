@@ -19,12 +19,13 @@ struct Diff: ClusterCommand {
         haplan diff --rev HEAD -o markdown      compare HEAD with the working tree
 
       A regression is less fault tolerance, a weaker requirement, or an error or warning that is new \
-      or worse. To accept a deliberate regression, suppress its finding in the same change. If it has no \
+      or worse. A changed line that may decide the control plane also fails if haplan cannot evaluate \
+      it. To accept a deliberate regression, suppress its finding in the same change. If it has no \
       finding, add the comment `# haplan: ignore[regression] REASON` to the cluster's config.
 
       EXIT STATUS
         0  no regressions, or all are accepted
-        1  there is a regression, or --strict is set and a file was not compared
+        1  there is a regression or such a line, or --strict is set and a file was not compared
         2  the command failed, or an input is invalid
       """)
 
@@ -56,22 +57,25 @@ struct Diff: ClusterCommand {
   }
 
   func run() throws {
-    let request = input.request(live)
-    let ends = try rev.map(Revision.ends)
+    var request = input.request(live)
+    // Here, --strict is about the changed files, so they are read as usual.
+    request.options.isStrict = false
+    let ends = try rev.map { try Revision.ends(of: $0) }
     let (base, head) = try ends.map { try sides(of: $0, request) } ?? sides(request)
     // One empty side means added or removed clusters, but two leave nothing to compare.
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }
     let report = RevisionDiff.report(
-      from: base, to: head, oldBaseline: oldBaseline(at: ends?.base, request.options))
+      from: base, to: head, oldBaseline: try oldBaseline(at: ends?.base, request.options),
+      isStrict: input.strict)
     let bytes =
       switch output {
       case .text: DiffText.render(report, on: request.terminal)
       case .markdown: DiffMarkdown.render(report)
       case .json: DiffJSON.form.render(report)
       }
-    if let commit = ends?.base { printRepairs(report.repaired, since: commit) }
+    if let commit = ends?.base.commit { printRepairs(report.repaired, since: commit) }
     for problems in report.problems { Output.printDiagnostics(problems) }
     try Output.deliver(bytes, to: request.outputFile)
 
@@ -112,20 +116,22 @@ struct Diff: ClusterCommand {
   }
 
   private func sides(
-    of ends: (base: String, head: String?), _ request: InputRequest
+    of ends: (base: Revision, head: Revision?), _ request: InputRequest
   ) throws -> (base: RevisionDiff.Side, head: RevisionDiff.Side) {
     let old = try reading(at: ends.base, request)
     // The change under review may be the one that repairs the config.
     for fault in old.faults {
-      Output.notice("\(ends.base.prefix(12)): ignored \(fault.file.path), which is invalid")
+      Output.notice("\(ends.base.commit.prefix(12)): ignored \(fault.file.path), which is invalid")
     }
     let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
     Output.protect(new)
+    try ends.base.requireFiles(of: new)
+    try ends.head?.requireFiles(of: old)
     guard new.faults.isEmpty else { throw Output.printDiagnostics(new.faults) }
 
     let notices = new.notices(isVerbose: request.isVerbose)
     for notice in old.notices(isVerbose: request.isVerbose) where !notices.contains(notice) {
-      Output.notice("\(ends.base.prefix(12)): \(notice)")
+      Output.notice("\(ends.base.commit.prefix(12)): \(notice)")
     }
     for notice in notices { Output.notice(notice) }
 
@@ -134,26 +140,24 @@ struct Diff: ClusterCommand {
     return (base, RevisionDiff.Side(new, options: try withBaseline(request.options), root: "."))
   }
 
-  private func reading(at commit: String, _ request: InputRequest) throws(Refusal) -> Reading {
-    let list = try Revision.inputs(
-      of: commit, below: request.options.paths, configuration: request.options.configuration)
-    let reading = Reading.read(list, options: request.options)
+  private func reading(at revision: Revision, _ request: InputRequest) throws(Refusal) -> Reading {
+    let reading = try revision.read(request.options)
     Output.protect(reading)
     return reading
   }
 
-  /// Returns the baseline of the base, which is a commit or the first path; `nil` if it has none of its own.
-  private func oldBaseline(at commit: String?, _ options: Options) -> Baseline? {
+  /// Returns the baseline of the base, which is a revision or the first path; `nil` if it has none of its own.
+  private func oldBaseline(at revision: Revision?, _ options: Options) throws -> Baseline? {
     var (base, head) = (options, options)
-    if commit == nil {
+    if revision == nil {
       (base.paths, head.paths) = (Array(options.paths.prefix(1)), Array(options.paths.dropFirst()))
     }
-    let shared = commit == nil ? head.configuredBaselines.map(System.realPath) : []
+    let shared = revision == nil ? head.configuredBaselines.map(System.realPath) : []
 
-    let baselines = base.configuredBaselines.filter { !shared.contains(System.realPath($0)) }
+    let baselines = try base.configuredBaselines.filter { !shared.contains(System.realPath($0)) }
       .compactMap { path in
-        guard let commit else { return try? Baseline.read(path) }
-        return Revision.file(path, of: commit).flatMap { try? Baseline.read(path, bytes: $0) }
+        guard let revision else { return try? Baseline.read(path) }
+        return try revision.file(path).flatMap { try? Baseline.read(path, bytes: $0) }
       }
     return baselines.isEmpty ? nil : baselines.reduce(Baseline()) { $1.adding($0) }
   }

@@ -38,9 +38,9 @@ import Testing
     #expect(try facts(better)["tolerance/api-write/zone"] == ["0", "1", "better"])
     let text = try Haplan.run(["diff", "old.yaml", "new.yaml"], cwd: directory.url)
     // The figure that gets worse is the reason, and the others would only repeat the headlines.
-    #expect(text.stdout.hasPrefix("prod (worse)\n  before: "))
+    #expect(text.stdout.hasPrefix("prod (worse): zones 3 → 2\n  before: "))
     #expect(
-      text.stdout.contains("worse   zones that can be lost") && text.stdout.count { $0 == "→" } == 1
+      text.stdout.contains("worse   zones that can be lost") && text.stdout.count { $0 == "→" } == 2
     )
     #expect(text.stdout.contains("new     error[two-zone-control-plane] new.yaml:"))
     let markdown = try Haplan.run(

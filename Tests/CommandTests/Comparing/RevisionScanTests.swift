@@ -49,6 +49,21 @@ import Testing
     try expectNoDifference(in: "prod")
   }
 
+  @Test func `a hook in a linked worktree compares a submodule`() throws {
+    try directory.write("top/edge/cluster.yaml", "name: edge\ncontrolPlane: {count: 5}\n")
+    let script = """
+      export GIT_AUTHOR_NAME=t GIT_COMMITTER_NAME=t EMAIL=t@example.test
+      for repository in top/edge top; do (cd $repository && git init -q && git add -A && git commit -qm add); done
+      git -C top worktree add -q ../linked && cd linked && git clone -q ../top/edge edge
+      echo '{name: edge, controlPlane: {count: 3}}' > edge/cluster.yaml
+      GIT_DIR=$(git rev-parse --absolute-git-dir) "$0" diff --rev HEAD
+      """
+    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
+    #expect(
+      result.status == 1 && result.stdout.hasPrefix("edge (worse): control-plane nodes 5 → 3"),
+      "\(result.stderr)")
+  }
+
   @Test func `a revision has the clusters of a submodule`() throws {
     let inner = try TemporaryDirectory()
     try inner.write("cluster.yaml", Specs.twoMembers)

@@ -21,12 +21,23 @@ import Testing
     ]
   }
 
-  @Test func `a changed count that is not evaluated is named, and fails with --strict`() throws {
+  @Test func `a changed count that is not evaluated fails`() throws {
     let result = try diff(of: terraform)
+    #expect(
+      result.stdout.hasSuffix("\nfailed: 1 change could not be compared\n") && result.status == 1)
+  }
+
+  @Test func `another change in such a file is named, and fails with --strict`() throws {
+    func files(isNew: Bool) -> [String: String] {
+      terraform(isNew: false).mapValues { $0.replacing("}", with: "  ami = \"\(isNew)\"\n}") }
+        .merging(["app.yaml": "kind: Service\n"]) { $1 }
+    }
+    let result = try diff(of: files)
     #expect(
       result.stdout.hasSuffix("\npassed: 1 cluster not guarded; not compared: main.tf\n")
         && result.status == 0)
-    #expect(try diff("--strict", of: terraform).status == 1)
+    #expect(try diff("--strict", of: files).status == 1)
+    #expect(try diff("--strict") { _ in files(isNew: false) }.status == 0)
   }
 
   @Test func `a comment in such a file is no change`() throws {
@@ -50,7 +61,11 @@ import Testing
           Not compared  vms.tf
           Next          compare the output of `terraform show -json`
 
-      passed: 1 cluster not guarded; not compared: vms.tf
+      cannot compare vms.tf, which may decide the control plane:
+        - count = 3
+        + count = 2
+      If this is harmless, add `# haplan: ignore[regression] REASON` above that line.
+      failed: 1 change could not be compared
 
       """
     #expect(result.stdout == expected)

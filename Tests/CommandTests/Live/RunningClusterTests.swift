@@ -68,7 +68,7 @@ import Testing
       ["diff", "prod.yaml", "live:"], env: RecordedCluster(3).install(in: directory),
       cwd: directory.url)
     #expect(result.status == 1, "\(result)")
-    #expect(result.stdout.hasPrefix("prod (worse)\n"), "\(result)")
+    #expect(result.stdout.hasPrefix("prod (worse): control-plane nodes 5 → 3"), "\(result)")
     #expect(result.stdout.contains("etcd voting members: 5 → 3"), "\(result)")
   }
 

@@ -33,9 +33,10 @@ import Testing
           .map(String.init))
     }
 
-    /// Whether the cluster survives the loss of a machine, as far as the input shows.
+    /// Whether the cluster survives the loss of a machine or a zone, as far as the input shows.
     var isHealthy: Bool {
-      summary.standing != .fatal && !(1...2).contains(cluster.etcd.members.count)
+      summary.standing != .fatal && ClusterParts(cluster).domains["zone"] ?? 3 > 2
+        && !(1...2).contains(cluster.etcd.members.count)
         && (!cluster.isControlPlaneComplete || cluster.controlPlaneNodes.count > 2)
         && cluster.stated.rivals.allSatisfy { $0.nodeCount > 2 }
     }

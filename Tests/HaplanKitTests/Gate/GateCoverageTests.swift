@@ -129,10 +129,10 @@ import Testing
       "an unevaluated root beside an evaluated one",
       terraform("envs/apps", count: "3") + terraform("envs/prod", count: "var.size - 1"),
       terraform("envs/apps", count: "3") + terraform("envs/prod", count: "var.size - 3"),
-      fails: false,
+      fails: true,
       says: [
         "Not compared envs/prod/main.tf Next compare the output of `terraform show -json`",
-        "passed: 1 cluster unchanged, 1 not guarded",
+        "failed: 1 change could not be compared",
       ]),
     GateRow(
       "two unevaluated roots",
@@ -141,8 +141,8 @@ import Testing
       says: ["2 clusters not guarded"]),
     GateRow(
       "a superseded root", .inventory(nodes: 3) + terraform("terraform", count: "var.size - 1"),
-      .inventory(nodes: 3) + terraform("terraform", count: "var.size - 3"), fails: false,
-      says: ["not compared: terraform/main.tf"]),
+      .inventory(nodes: 3) + terraform("terraform", count: "var.size - 3"), fails: true,
+      says: ["cannot compare terraform/main.tf"]),
     GateRow(
       "a superseded root that stays the same",
       .inventory(nodes: 3) + terraform("terraform", count: "var.size - 1"),
@@ -155,21 +155,25 @@ import Testing
       says: ["in terraform/main.tf"], omits: ["not compared"]),
     GateRow(
       "a Vagrantfile", talos(nodes: 3) + ["Vagrantfile": "(0..2).each { |n| define(n) }\n"],
-      talos(nodes: 3) + ["Vagrantfile": "(0..0).each { |n| define(n) }\n"], fails: false,
-      says: ["not compared: Vagrantfile"]),
+      talos(nodes: 3) + ["Vagrantfile": "(0..0).each { |n| define(n) }\n"], fails: true,
+      says: ["cannot compare Vagrantfile"]),
     GateRow(
       "a Talos patch", talos(nodes: 3) + patch("election-timeout: '1000'"),
       talos(nodes: 3) + patch("election-timeout: '5000'"),
+      fails: true, says: ["cannot compare talos/patches/etcd.yaml"]),
+    GateRow(
+      "another line of a Talos patch", talos(nodes: 3) + patch("log-level: info"),
+      talos(nodes: 3) + patch("log-level: warn"),
       fails: false, says: ["not compared: talos/patches/etcd.yaml"]),
     GateRow(
       "a rival group", withGroup("talos_masters", "k1 k2 k3"), withGroup("talos_masters", "k1"),
-      fails: false,
-      says: ["not compared: hosts.ini"]),
+      fails: true,
+      says: ["cannot compare hosts.ini"]),
     GateRow(
       "a rival group that has the same nodes and more",
       withGroup("kube_control_plane_ha", "cp1 cp2 cp3 cp4 cp5"),
-      withGroup("kube_control_plane_ha", "cp1 cp2 cp3"), fails: false,
-      says: ["not compared: hosts.ini"]),
+      withGroup("kube_control_plane_ha", "cp1 cp2 cp3"), fails: true,
+      says: ["cannot compare hosts.ini"]),
     GateRow(
       "another group", withGroup("web", "k1 k2 k3"), withGroup("web", "k1"), fails: false,
       omits: ["not compared"]),
@@ -277,7 +281,7 @@ import Testing
   @Test(arguments: [
     GateRow(
       "a loss", balancers(2), balancers(1), fails: true,
-      says: ["REASON` to lb/lb1/", "failed: 1 cluster got worse"]),
+      says: ["REASON` to .haplan.yaml", "failed: 1 cluster got worse"]),
     GateRow(
       "an accepted loss", balancers(2),
       balancers(1, comment: "# haplan: ignore[regression] planned\n"), fails: false,

@@ -33,7 +33,9 @@ struct GateRow: Sendable, CustomTestStringConvertible {
   }
 
   /// Compares two revisions of one directory. Without `isHistory`, they stand for two paths that the user passes.
-  static func report(from before: Files, to after: Files, isHistory: Bool = true) throws
+  static func report(
+    from before: Files, to after: Files, isHistory: Bool = true, isStrict: Bool = false
+  ) throws
     -> DiffReport
   {
     let repository = try TestRepository(before.map { ($0.key, $0.value) })
@@ -43,7 +45,9 @@ struct GateRow: Sendable, CustomTestStringConvertible {
     for path in before.keys where after[path] == nil { try repository.remove(path) }
     for (path, text) in after { try repository.write(path, text) }
     let head = RevisionDiff.Side(repository.read(), options: Options(), root: repository.path)
-    return withExtendedLifetime(repository) { RevisionDiff.report(from: base, to: head) }
+    return withExtendedLifetime(repository) {
+      RevisionDiff.report(from: base, to: head, isStrict: isStrict)
+    }
   }
 
   /// Returns the text output on one line, so that no expectation depends on where it wraps.

@@ -8,6 +8,13 @@ internal import SystemCalls
 /// Decides which regressions of one cluster the change itself accepts. A suppression that was
 /// already there accepts nothing new: otherwise one comment would disable `diff` for good.
 struct Acceptance {
+  /// One name in a valid suppression.
+  struct Comment {
+    let suppression: Suppression
+    let wording: String
+    let isAboutRegression: Bool
+  }
+
   /// The reasons in the `# haplan: ignore[regression]` comments that the change adds for the cluster.
   let generalReasons: [String]
   /// Whether there is such a comment.
@@ -20,23 +27,20 @@ struct Acceptance {
   init(base: RevisionDiff.Side, _ before: Cluster?, head: RevisionDiff.Side, _ after: Cluster?) {
     let isAdded = before == nil && after != nil
     let isOutside = before == nil && after == nil
-    // A removed cluster has no files left, so the comment goes into a .haplan.yaml.
-    let keptCluster = after == nil ? nil : before
-    var old = isAdded ? [] : Self.comments(base, keptCluster, inAllFiles: isOutside)
-
-    // Each old comment cancels one with the same wording, so a second copy counts as new.
-    var new: [(rule: String, wording: String, reason: String)] = []
-    for comment in Self.comments(head, after, inAllFiles: isOutside) {
-      if let index = old.firstIndex(where: { $0.wording == comment.wording }) {
-        old.remove(at: index)
-      } else {
-        new.append(comment)
-      }
+    // A file that the head no longer uses for the cluster can hold the comment too.
+    let paths = (before.map(base.paths) ?? []) + (after.map(head.paths) ?? [])
+    func comments(in side: RevisionDiff.Side, of cluster: Cluster?) -> [Comment] {
+      let files = isOutside ? side.reading.files : paths.uniqued.compactMap(side.file)
+      return Self.comments(in: files + side.configurationFiles(of: cluster))
     }
+
+    // A removed cluster has no config of its own, so any `.haplan.yaml` can hold the comment.
+    let old = isAdded ? [] : comments(in: base, of: after == nil ? nil : before)
+    let new = Self.subtracting(old, from: comments(in: head, of: after))
 
     newComments = Set(new.map(\.wording))
     generalReasons =
-      before == nil ? [] : new.filter { $0.rule == Suppression.regression }.map(\.reason).sorted()
+      before == nil ? [] : new.filter(\.isAboutRegression).map(\.suppression.reason).sorted()
     oldBaseline = head.oldBaseline
   }
 
@@ -91,24 +95,44 @@ struct Acceptance {
     }
   }
 
-  /// Returns each name in the valid suppressions of a cluster's files and configs. Without a cluster,
-  /// all configs are searched.
-  private static func comments(_ side: RevisionDiff.Side, _ cluster: Cluster?, inAllFiles: Bool)
-    -> [(rule: String, wording: String, reason: String)]
+  /// Returns the `# haplan: ignore[regression]` comments that a change adds to these files.
+  static func addedRegressionComments(from old: [SourceFile], to new: [SourceFile]) -> [Suppression]
   {
-    let applied =
-      cluster.map { side.settings.policies(for: $0).map(\.configuration) }
-      ?? Array(side.reading.configurations.values).uniqued(by: \.path)
-    let configurations = applied.map { SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes) }
-    let files =
-      inAllFiles
-      ? side.reading.files : (cluster.map(side.files) ?? []).compactMap(side.reading.file)
+    subtracting(comments(in: old), from: comments(in: new)).filter(\.isAboutRegression).map(
+      \.suppression)
+  }
+
+  /// Each old comment cancels one with the same wording, so a second copy counts as new.
+  private static func subtracting(_ old: [Comment], from new: [Comment]) -> [Comment] {
+    var remaining = old.map(\.wording)
+    return new.filter { comment in
+      guard let index = remaining.firstIndex(of: comment.wording) else { return true }
+      remaining.remove(at: index)
+      return false
+    }
+  }
+
+  private static func comments(in files: [SourceFile]) -> [Comment] {
     // Each rendering of a template repeats its comments.
-    return (files.filter { $0.origin == nil } + configurations)
+    files.filter { $0.origin == nil }
       .flatMap(SuppressionScan.suppressions)
       .filter { !$0.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) }) }
       .flatMap { suppression in
-        suppression.names.map { ($0.rule, suppression.wording(of: $0), suppression.reason) }
+        suppression.names.map { name in
+          Comment(
+            suppression: suppression, wording: suppression.wording(of: name),
+            isAboutRegression: name.rule == Suppression.regression)
+        }
       }
+  }
+}
+
+extension RevisionDiff.Side {
+  /// Returns the `.haplan.yaml` files that apply to a cluster, or all of them.
+  func configurationFiles(of cluster: Cluster? = nil) -> [SourceFile] {
+    let applied =
+      cluster.map { settings.policies(for: $0).map(\.configuration) }
+      ?? Array(reading.configurations.values).uniqued(by: \.path)
+    return applied.map { SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes) }
   }
 }

@@ -1,4 +1,3 @@
-internal import Settings
 internal import Syntax
 
 /// Tells which files differ between two sides in more than comments. Paths are relative to the sides.
@@ -11,15 +10,19 @@ struct ChangedFiles {
     new = Self.files(of: head)
   }
 
+  /// The paths of the changed files, in order.
+  var paths: [Substring] {
+    Set(old.keys).union(new.keys).filter(contains).sorted {
+      ByteSearch.isOrdered(String($0), String($1))
+    }
+  }
+
   func contains(_ path: Substring) -> Bool {
     old[path]?.bytes != new[path]?.bytes && old[path].map(Self.code) != new[path].map(Self.code)
   }
 
   private static func files(of side: RevisionDiff.Side) -> [Substring: SourceFile] {
-    let configurations = side.reading.configurations.values.uniqued(by: \.path).map {
-      SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes)
-    }
-    let files = side.reading.files.filter(\.isVerbatim) + configurations
+    let files = side.reading.files.filter(\.isVerbatim) + side.configurationFiles()
     return Dictionary(files.map { (side.relativePath(of: $0), $0) }) { first, _ in first }
   }
 

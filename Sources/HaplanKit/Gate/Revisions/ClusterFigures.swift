@@ -67,16 +67,20 @@ struct ClusterFigures {
 
   /// Returns the figures of an `evaluated` assessment, apart from its times.
   static func tolerances(of assessment: Assessment) -> [Figure] {
-    let cluster = assessment.cluster
-    var figures = Self.etcd(EtcdFacts(assessment.cluster))
-    let outages = cluster.spoken(cluster.stated.outages ?? [])
-    figures.append(
-      Figure(
-        metric: .missing, subject: "already down",
-        value: .init(
-          outages.isEmpty ? "nothing" : outages.joined(separator: ", "),
-          number: Double(outages.count)), meaning: .lessIsBetter))
-    return figures + Service.allCases.flatMap { Self.figures(of: $0, assessment) }
+    ComparableFigure.all.flatMap { figure -> [Figure] in
+      switch figure {
+      case .etcd: etcd(EtcdFacts(assessment.cluster))
+      case .outages: [outages(in: assessment.cluster)]
+      case .status(let service): [status(of: service, in: assessment)]
+      case .tolerance(let service): tolerances(of: service, in: assessment)
+      case .singlePoints(let service): singlePoints(of: service, in: assessment)
+      case .availability(let service):
+        service == .apiWrite ? downtime(of: service, in: assessment) : []
+      // These need both revisions, and have comparisons of their own: `ChangeSummary`, `TimeChanges`,
+      // `addingCertainLosses`, `lossesOfEvidence` and `RequirementChanges`.
+      case .parts, .times, .replicas, .missingFacts, .requirements: []
+      }
+    }
   }
 
   /// Returns the parts of the summary that count as a change: its claims and their evidence, but
@@ -125,7 +129,16 @@ struct ClusterFigures {
     ]
   }
 
-  private static func figures(of service: Service, _ assessment: Assessment) -> [Figure] {
+  private static func outages(in cluster: Cluster) -> Figure {
+    let names = cluster.spoken(cluster.stated.outages ?? [])
+    return Figure(
+      metric: .missing, subject: "already down",
+      value: .init(
+        names.isEmpty ? "nothing" : names.joined(separator: ", "), number: Double(names.count)),
+      meaning: .lessIsBetter)
+  }
+
+  private static func status(of service: Service, in assessment: Assessment) -> Figure {
     let status = assessment.status(of: service)
     let rank: Double? =
       switch status {
@@ -133,12 +146,13 @@ struct ClusterFigures {
       case .down: 0
       case .unknown: nil
       }
-    var figures = [
-      Figure(
-        metric: .status, subject: nil, service: service, value: .init(status.name, number: rank),
-        meaning: .moreIsBetter)
-    ]
-    figures += assessment.tolerance(of: service).map { row in
+    return Figure(
+      metric: .status, subject: nil, service: service, value: .init(status.name, number: rank),
+      meaning: .moreIsBetter)
+  }
+
+  private static func tolerances(of service: Service, in assessment: Assessment) -> [Figure] {
+    assessment.tolerance(of: service).map { row in
       Figure(
         metric: .tolerance, subject: "\(Words.plural(of: row.failureClass)) that can be lost",
         service: service, failureClass: row.failureClass,
@@ -147,32 +161,35 @@ struct ClusterFigures {
           number: row.tolerance.limit.map { row.survivesAnyNumber ? .infinity : Double($0) }),
         meaning: row.tolerance.proven == nil ? .upperBound : .moreIsBetter)
     }
+  }
+
+  private static func singlePoints(of service: Service, in assessment: Assessment) -> [Figure] {
     // The length of a partial list proves nothing. `FigureChanges.addingCertainLosses` compares those.
-    let singlePoints = assessment.singlePointsOfFailure(of: service)
-    if singlePoints.isComplete {
-      figures.append(
-        Figure(
-          metric: .singlePointsOfFailure, subject: "single points of failure",
-          service: service,
-          value: value(
-            of: singlePoints,
-            number: extent(ofSinglePoints: singlePoints.certain, in: assessment.cluster)),
-          meaning: .lessIsBetter)
-      )
-    }
-    if service == .apiWrite, let availability = assessment.availability(of: service) {
-      let minutes = availability.downtimeMinutesPerYear
-      let text = Self.formatNumber(minutes)
-      let words = assessment.availabilityWords(unavailability: availability.unavailability)
-      figures.append(
-        Figure(
-          metric: .downtimeMinutesPerYear,
-          subject: "downtime (your assumptions, independent failures)", service: service,
-          value: .init(
-            text, spoken: words.downtime, precise: "\(text) minutes a year", number: minutes),
-          meaning: .lessIsBetter))
-    }
-    return figures
+    let points = assessment.singlePointsOfFailure(of: service)
+    guard points.isComplete else { return [] }
+
+    let extent = extent(ofSinglePoints: points.certain, in: assessment.cluster)
+    return [
+      Figure(
+        metric: .singlePointsOfFailure, subject: "single points of failure", service: service,
+        value: value(of: points, number: extent), meaning: .lessIsBetter)
+    ]
+  }
+
+  private static func downtime(of service: Service, in assessment: Assessment) -> [Figure] {
+    guard let availability = assessment.availability(of: service) else { return [] }
+
+    let minutes = availability.downtimeMinutesPerYear
+    let text = formatNumber(minutes)
+    let words = assessment.availabilityWords(unavailability: availability.unavailability)
+    return [
+      Figure(
+        metric: .downtimeMinutesPerYear,
+        subject: "downtime (your assumptions, independent failures)", service: service,
+        value: .init(
+          text, spoken: words.downtime, precise: "\(text) minutes a year", number: minutes),
+        meaning: .lessIsBetter)
+    ]
   }
 
   /// Returns the single points of failure as a list. `number` ranks it.

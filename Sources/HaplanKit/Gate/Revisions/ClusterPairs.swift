@@ -1,11 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Matches the clusters of two sides, first by their machines and then by name. The path that a run appends to an
+/// Matches the clusters of two sides, first by their machines, then by name and then by file. The path that a run appends to an
 /// ambiguous name is not part of the name.
 struct ClusterPairs {
   /// The matched clusters. `before` or `after` is `nil` if only one side has the cluster.
   private(set) var pairs: [(name: String, before: Cluster?, after: Cluster?)] = []
+  /// For each cluster that is missing from the head although its files are not, the words for what became of it.
+  private(set) var unread: [ObjectIdentifier: String] = [:]
 
   private var unpairedOld: [Candidate]
   private var unpairedNew: [Candidate]
@@ -29,13 +31,31 @@ struct ClusterPairs {
     // A cluster that is named after a renamed directory still has its machines.
     match(by: { $0.machines.isEmpty ? nil : "" }) { $0.hasMostMachines }
 
+    matchByFile()
+
     // If each side has a single cluster, the user means to compare them whatever their names. An invalid
     // file of the base may have held another.
     let isOnlyPair = pairs.isEmpty && unpairedOld.count == 1 && unpairedNew.count == 1
     if isOnlyPair, base.reading.problems.isEmpty { match(by: { _ in "" }) }
 
+    for old in unpairedOld {
+      let fate = ClusterFate(of: old.cluster, from: base, to: head, pairs: pairs)
+      guard case .replaced(let successor) = fate else {
+        if case .unread(let state) = fate { unread[ObjectIdentifier(old.cluster)] = state }
+        pairs.append((old.displayName, old.cluster, nil))
+        continue
+      }
+      unpairedNew.removeAll { $0.cluster === successor }
+      pairs.append((old.displayName, old.cluster, successor))
+    }
     pairs += unpairedNew.map { ($0.displayName, nil, $0.cluster) }
-    pairs += unpairedOld.map { ($0.displayName, $0.cluster, nil) }
+  }
+
+  /// Pairs the remaining clusters of each file that gives the nodes of exactly one on each side.
+  private mutating func matchByFile() {
+    let old = Dictionary(grouping: unpairedOld, by: \.mainPath)
+    let new = Dictionary(grouping: unpairedNew, by: \.mainPath)
+    match(by: { old[$0.mainPath]?.count == 1 && new[$0.mainPath]?.count == 1 ? $0.mainPath : nil })
   }
 
   /// Pairs the clusters that have equal keys and are alike enough, the most alike first. A `nil` key matches nothing.
@@ -75,7 +95,8 @@ private struct Candidate {
   let name: String
   /// The path of its first file, relative to the side's root. It is empty if the root is that file.
   let path: String
-  /// The content of the file that gives its nodes.
+  /// The relative path and the content of the file that gives its nodes.
+  let mainPath: String
   let mainText: [UInt8]
   /// The nodes, apart from those that the input only counts.
   let machines: [MachineIdentity]
@@ -91,6 +112,7 @@ private struct Candidate {
     name = identity.own
     path =
       cluster.files.firstResult(side.reading.file).map { String(side.relativePath(of: $0)) } ?? ""
+    mainPath = side.reading.file(cluster.mainFile).map { String(side.relativePath(of: $0)) } ?? ""
     mainText = side.reading.file(cluster.mainFile)?.bytes ?? []
     machines = cluster.nodes.compactMap(MachineIdentity.init)
   }

@@ -20,7 +20,7 @@ struct ConfigChanges {
     else { return nil }
 
     diff = RevisionDiff(base: base.withoutObservations, head: head.withoutObservations)
-    for case (_, let before?, let after?) in ClusterPairs(diff.base, diff.head).pairs {
+    for case (_, let before?, let after?) in diff.pairs.pairs {
       for file in after.files.compactMap(diff.head.reading.file) {
         pairsByPath[file.path, default: []].append((before, after))
       }

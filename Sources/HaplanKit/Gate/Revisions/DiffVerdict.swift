@@ -18,13 +18,16 @@ enum DiffVerdict {
     return hasUnreplacedValue && isOnlyAboutValues ? .unreplacedValue : .newFinding
   }
 
-  /// Returns the result of the run. A file that was not compared fails it only if `isStrict` is set.
+  /// Returns the result of the run. Without `isStrict`, a file that was not compared fails it only by a deciding line.
   static func outcome(
-    of entries: [DiffReport.Entry], uncompared: [String], problems: [ProblemReport], isStrict: Bool
+    of entries: [DiffReport.Entry], deciding: [DiffReport.DecidingChange], uncompared: [String],
+    problems: [ProblemReport], isStrict: Bool
   ) -> DiffReport.Outcome {
     if !problems.isEmpty { return .incomplete }
 
-    let fails = entries.contains(where: \.isWorse) || (isStrict && !uncompared.isEmpty)
+    let fails =
+      entries.contains(where: \.isWorse) || deciding.contains { !$0.isAccepted }
+      || (isStrict && !uncompared.isEmpty)
     return fails ? .failed : .passed
   }
 }

@@ -5,7 +5,7 @@ internal import Settings
 internal import Syntax
 
 /// The rules that `.haplan.yaml` applies to one cluster. Turning some off does not change the cluster,
-/// so it is not a regression, but a reviewer should see it.
+/// so it is not a regression, but a reviewer should see it. A laxer `fail-on` is one, as a laxer profile is.
 struct EnforcedRules {
   private let settings: RuleSettings
   private let files: [FileID]
@@ -38,7 +38,7 @@ struct EnforcedRules {
 
     let strictestFirst = ["note", "warning", "error", "never"]
     let isLaxer = strictestFirst.drop { $0 != old.failOn }.dropFirst().contains(failOn)
-    if isLaxer { facts.append(fact("fail-on", from: old.failOn, to: failOn)) }
+    if isLaxer { facts.append(fact("fail-on", from: old.failOn, to: failOn, .worse)) }
     return facts
   }
 
@@ -57,7 +57,11 @@ struct EnforcedRules {
       .uniqued
   }
 
-  private func fact(_ subject: String, from before: String, to after: String) -> DiffReport.Fact {
-    .init(.rules, subject: subject, before: .init(before), after: .init(after), direction: .changed)
+  private func fact(
+    _ subject: String, from before: String, to after: String,
+    _ direction: DiffReport.Direction = .changed
+  ) -> DiffReport.Fact {
+    .init(
+      .rules, subject: subject, before: .init(before), after: .init(after), direction: direction)
   }
 }

@@ -1,113 +1,93 @@
-package import Discovery
+internal import Discovery
 package import Rendering
-package import Settings
+internal import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// Reads the files of a git revision by running git, without touching the work tree.
-package enum Revision {
-  /// Resolves `A..B`, `A...B` (whose base is the merge base) or `A` to commits. For `A` alone,
-  /// `head` is `nil`, which means the work tree.
-  package static func ends(of range: String) throws(Refusal) -> (base: String, head: String?) {
-    guard let dots = range.rangeOfSubstring("..") else {
-      return (try commit(range), nil)
-    }
-    let isThree = range[dots.upperBound...].hasPrefix(".")
-    let left = String(range[..<dots.lowerBound])
-    let right = String(range[dots.upperBound...].dropFirst(isThree ? 1 : 0))
-    let base = try commit(left.isEmpty ? "HEAD" : left)
-    let head = try commit(right.isEmpty ? "HEAD" : right)
-    guard isThree else { return (base, head) }
-    let parted = try git(
-      ["merge-base", base, head], silence: "`\(range)` has no merge base\(shallowCloneHint)")
-    return (String(decoding: parted.prefix { $0 > 0x20 }, as: UTF8.self), head)
-  }
+/// The files of a Git commit, which are read without touching the work tree.
+package struct Revision {
+  /// The hash of the commit.
+  package let commit: String
+  private let tree: RevisionTree
 
-  /// The hash of git's empty tree.
+  /// The hash of Git's empty tree.
   private static let emptyTree = "4b825dc642cb6eb9a060e54bf8d69288fbee4904"
 
+  /// Resolves `A..B`, `A...B` (whose base is the merge base) or `A`. For `A` alone, `head` is `nil`, which means
+  /// the work tree.
+  package static func ends(of range: String, in directory: String = ".") throws(Refusal) -> (
+    base: Revision, head: Revision?
+  ) {
+    let git = Git(directory: directory)
+    guard let dots = range.rangeOfSubstring("..") else {
+      return (try Revision(hash(of: range, in: git), in: git, isLimitedToCheckout: true), nil)
+    }
+
+    let startsAtMergeBase = range[dots.upperBound...].hasPrefix(".")
+    let left = String(range[..<dots.lowerBound])
+    let right = String(range[dots.upperBound...].dropFirst(startsAtMergeBase ? 1 : 0))
+    let base = try hash(of: left.isEmpty ? "HEAD" : left, in: git)
+    let head = try hash(of: right.isEmpty ? "HEAD" : right, in: git)
+    guard startsAtMergeBase else {
+      return (try Revision(base, in: git), try Revision(head, in: git))
+    }
+
+    guard let mergeBase = try git.line(["merge-base", base, head]) else {
+      throw Refusal("`\(range)` has no merge base\(try git.shallowCloneHint)")
+    }
+    return (try Revision(mergeBase, in: git), try Revision(head, in: git))
+  }
+
+  private init(_ commit: String, in git: Git, isLimitedToCheckout: Bool = false) throws(Refusal) {
+    self.commit = commit
+    tree = try RevisionTree(of: commit, in: git, isLimitedToCheckout: isLimitedToCheckout)
+  }
+
   /// Resolves a revision to a hash. In a repository without commits, HEAD is the empty tree.
-  private static func commit(_ name: String) throws(Refusal) -> String {
-    if name == "HEAD", (try? git(["rev-parse", "--verify", "--quiet", "HEAD"])) == nil,
-      (try? git(["symbolic-ref", "--quiet", "HEAD"])) != nil
-    {
+  private static func hash(of name: String, in git: Git) throws(Refusal) -> String {
+    if name == "HEAD", try git.line(["rev-parse", "--verify", "--quiet", "HEAD"]) == nil {
       return emptyTree
     }
-    let hash = try git(
-      ["rev-parse", "--verify", "--quiet", "--end-of-options", "\(name)^{commit}"],
-      silence: "no commit `\(name)` in this repository\(shallowCloneHint)")
-    return String(decoding: hash.prefix { $0 > 0x20 }, as: UTF8.self)
+    return try git.commit(name)
   }
 
-  /// The end of a message about missing history; empty unless the clone is shallow.
-  private static var shallowCloneHint: String {
-    let answer = (try? git(["rev-parse", "--is-shallow-repository"])) ?? []
-    guard answer.starts(with: "true".utf8) else { return "" }
-    return "; this is a shallow clone, so set `fetch-depth: 0` in actions/checkout or "
-      + "`GIT_DEPTH: 0` on GitLab, or run `git fetch --unshallow`"
-  }
+  /// Reads what `check` would find with these options in a checkout of the commit. A path that the commit does not
+  /// have adds nothing.
+  package func read(_ options: Options) throws(Refusal) -> Reading {
+    let paths = options.paths.isEmpty ? ["."] : options.paths
+    if let outside = paths.first(where: tree.isOutsideRepository) {
+      throw Refusal("\(outside) is outside the repository")
+    }
 
-  /// Returns the inputs that `check` would find at these paths (default: the current directory) in a
-  /// checkout of the commit. A path that the commit does not have adds none.
-  package static func inputs(
-    of commit: String, below paths: [String], configuration: ConfigurationChoice
-  ) throws(Refusal) -> InputList {
-    let paths = paths.isEmpty ? ["."] : paths
-    let tree = try RevisionTree(of: commit, preloading: paths)
     let existing = paths.filter { tree.kind(of: $0) != nil }
-    if existing.isEmpty { return InputList() }
+    var list = InputList()
+    if !existing.isEmpty {
+      // A first scan only notes the files that it would read, so that one call of git can load them all.
+      try tree.loadFiles {
+        _ = InputGatherer.gather(existing, configuration: options.configuration, in: tree)
+      }
+      list = InputGatherer.gather(existing, configuration: options.configuration, in: tree)
+    }
+    list.tree = tree
 
-    return InputGatherer.gather(existing, configuration: configuration, in: tree)
+    let reading = Reading.read(list, options: options)
+    try tree.throwIfGitFailed()
+    return reading
   }
 
-  /// Returns the contents of one file of a commit, or `nil` if the commit does not have it.
-  package static func file(_ path: String, of commit: String) -> [UInt8]? {
-    // The fields are mode, type, hash and name.
-    let entry = (try? git(["ls-tree", commit, "--", path])) ?? []
-    guard let hash = entry.split(whereSeparator: \.isBlank).dropFirst(2).first else { return nil }
-    return try? contents(of: [hash]).first
+  /// Throws if the clone lacks this revision's version of a file that the other side rests on. The file would look
+  /// new or deleted. Any other missing file only gets a notice.
+  package func requireFiles(of other: Reading) throws(Refusal) {
+    if let path = other.usedPaths.first(where: tree.lacksContents) {
+      throw Refusal("\(path) of \(commit.prefix(12)) is missing from this clone")
+    }
+    try tree.throwIfGitFailed()
   }
 
-  /// Returns the contents of git objects, using a single git call.
-  static func contents(
-    of hashes: [ArraySlice<UInt8>], in repository: String = "."
-  ) throws(Refusal) -> [[UInt8]] {
-    guard !hashes.isEmpty else { return [] }
-    let asked = hashes.flatMap { Array($0) + [UInt8(ascii: "\n")] }
-    let answer = try git(["cat-file", "--batch"], in: repository, input: asked)
-    var blobs: [[UInt8]] = []
-    var offset = 0
-    while offset < answer.count {
-      // Each object is a line `<hash> blob <size>`, the contents, and a line break.
-      guard let end = answer[offset...].firstIndex(of: UInt8(ascii: "\n")),
-        let word = answer[offset..<end].split(separator: UInt8(ascii: " ")).last,
-        let size = Int(String(decoding: word, as: UTF8.self)), end + 1 + size <= answer.count
-      else { throw Refusal("unexpected output from git cat-file") }
-      blobs.append(Array(answer[(end + 1)..<(end + 1 + size)]))
-      offset = end + 1 + size + 1
-    }
-    guard blobs.count == hashes.count else {
-      throw Refusal("unexpected output from git cat-file")
-    }
-    return blobs
-  }
-
-  /// Runs git and returns its output. `silence` is the error message if git fails without one.
-  static func git(
-    _ words: [String], in repository: String = ".", input: [UInt8] = [],
-    silence: @autoclosure () -> String? = nil
-  ) throws(Refusal) -> [UInt8] {
-    let result: System.ProcessResult
-    do throws(System.Failure) {
-      result = try System.run(["git", "-C", repository] + words, input: input)
-    } catch {
-      throw Refusal("git \(error.message)")
-    }
-    guard result.status == 0 else {
-      let said = String(decoding: result.errors, as: UTF8.self).split(separator: "\n").first
-      if said == nil, let silence = silence() { throw Refusal(silence) }
-      throw Refusal("git \(words.first ?? "") failed\(said.map { ": \($0)" } ?? "")")
-    }
-    return result.output
+  /// Returns the contents of one file, or `nil` if the commit does not have it.
+  package func file(_ path: String) throws(Refusal) -> [UInt8]? {
+    let bytes = try? tree.read(path, limit: SyntaxLimits.fileBytes)
+    try tree.throwIfGitFailed()
+    return bytes
   }
 }

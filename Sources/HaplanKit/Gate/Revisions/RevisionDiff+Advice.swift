@@ -39,16 +39,6 @@ extension RevisionDiff.Side {
     return .command(SuggestedCommand(Options.wordsToIgnore(rules), input: input))
   }
 
-  /// Returns the path of a file that can hold a comment about a cluster, or `nil` if it has none. JSON has no
-  /// comments, and saved output would lose one when it is saved again.
-  func fileForComment(about cluster: Cluster) -> String? {
-    let candidates = ([cluster.mainFile] + cluster.files).filter { !observedFiles.contains($0) }
-      .compactMap(reading.file)
-    return candidates.first { $0.isVerbatim && !$0.path.hasSuffix(".json") }.map {
-      displayPath(relativePath(of: $0))
-    }
-  }
-
   private func comments(for findings: [Finding]) -> DiffReport.Acceptance {
     .comments(
       findings.map { finding in

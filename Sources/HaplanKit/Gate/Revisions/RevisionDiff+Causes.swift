@@ -45,7 +45,7 @@ extension RevisionDiff {
     let sides = [(head, after), (base, before)].compactMap { side, cluster in
       cluster.map { (side, $0) }
     }
-    let allChanged = sides.flatMap { $0.paths(of: $1) }.uniqued.filter(changedFiles.contains)
+    let allChanged = changedPaths(from: before, to: after)
     let mainFile = sides.prefix(1).compactMap { side, cluster in
       side.reading.file(cluster.mainFile).map(side.relativePath(of:))
     }
@@ -57,11 +57,28 @@ extension RevisionDiff {
     }
     return paths.uniqued.map(head.displayPath)
   }
+
+  /// Returns the relative paths of the files of a cluster that the change touches.
+  func changedPaths(from before: Cluster?, to after: Cluster?) -> [Substring] {
+    ((after.map(head.paths) ?? []) + (before.map(base.paths) ?? [])).uniqued.filter(
+      changedFiles.contains)
+  }
+
+  /// Returns the changed file that can hold a comment about a cluster, preferably one of the `causes`. JSON has no
+  /// comments, and saved output would lose one when it is saved again.
+  func fileForComment(from before: Cluster?, to after: Cluster?, causes: [String]) -> String? {
+    let candidates = changedPaths(from: before, to: after).filter { path in
+      guard let file = head.file(at: path) else { return false }
+      return file.isVerbatim && !file.path.hasSuffix(".json")
+        && !head.observedFiles.contains(file.id)
+    }.map(head.displayPath)
+    return causes.isEmpty ? candidates.first : candidates.first(where: causes.contains)
+  }
 }
 
 extension RevisionDiff.Side {
   /// Returns the relative paths of a cluster's files and configs.
-  fileprivate func paths(of cluster: Cluster) -> [Substring] {
+  func paths(of cluster: Cluster) -> [Substring] {
     let provisioners =
       cluster.stated.provisionedNodes == nil
       ? [] : reading.exclusions.filter { $0.disposition.rule == .terraformCount }

@@ -52,7 +52,12 @@ extension RevisionDiff {
     entry.revealed = changes.findings.revealed
     entry.notices = changes.notices
     entry.files = files(behind: facts, from: before, to: after)
-    entry.fileForComment = after.flatMap(head.fileForComment)
+    entry.fileForComment = fileForComment(from: before, to: after, causes: entry.files)
+    if entry.isWorse, let before, let after {
+      let summary = ChangeSummary(from: before, to: after, in: self)
+      entry.causes = summary.causes(of: facts)
+      entry.removedMachines = summary.removedMachines
+    }
     entry.acceptance = head.acceptance(of: ownFindings, in: after)
 
     let ifAllAreSuppressed = acceptance.marking(

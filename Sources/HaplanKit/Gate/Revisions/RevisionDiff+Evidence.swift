@@ -31,7 +31,9 @@ extension RevisionDiff {
   /// Returns the losses of evidence in a cluster that the head no longer has.
   func lossesOfRemoved(_ cluster: Cluster) -> [DiffReport.Fact] {
     var facts: [DiffReport.Fact] = []
-    if isUnread(cluster) { facts.append(Self.lossOfCheck("cluster", becoming: "not recognized")) }
+    if let state = pairs.unread[ObjectIdentifier(cluster)] {
+      facts.append(Self.lossOfCheck("cluster", becoming: state))
+    }
 
     // Without the cluster, nothing checks its requirements any more.
     if cluster.stated.requirements != nil {

@@ -20,6 +20,7 @@ extension RevisionDiff {
     /// The inputs that show a running cluster.
     let observedFiles: Set<FileID>
     private var clustersByFile: [FileID: [Cluster]] = [:]
+    private var filesByPath: [Substring: FileID] = [:]
     /// The findings, by the result of `cluster(of:)`.
     private(set) var findings: [String?: [Finding]] = [:]
     private(set) var suppressed: [String?: [SuppressedFinding]] = [:]
@@ -44,6 +45,9 @@ extension RevisionDiff {
       for cluster in reading.clusters {
         for file in cluster.files { clustersByFile[file, default: []].append(cluster) }
       }
+      for file in reading.files.reversed() where file.origin == nil {
+        filesByPath[relativePath(of: file)] = file.id
+      }
       findings = Dictionary(grouping: report.findings, by: cluster)
       suppressed = Dictionary(grouping: report.suppressed) { cluster(of: $0.finding) }
     }
@@ -62,6 +66,12 @@ extension RevisionDiff {
     }
 
     func relativePath(of file: SourceFile) -> Substring { relativePath(file.path) }
+
+    /// Returns the input at a relative path, if the side has read one.
+    func file(at path: Substring) -> SourceFile? { filesByPath[path].flatMap(reading.file) }
+
+    /// Returns a relative path with the prefix of the side.
+    func fullPath(_ path: Substring) -> String { path.isEmpty ? root : "\(root)/\(path)" }
 
     /// Returns a relative path as a report shows it.
     func displayPath(_ path: Substring) -> String { path.isEmpty ? root : String(path) }

@@ -12,16 +12,20 @@ package struct RevisionDiff {
   let base: Side
   let head: Side
   let changedFiles: ChangedFiles
+  let pairs: ClusterPairs
 
   init(base: Side, head: Side) {
     self.base = base
     self.head = head
     changedFiles = ChangedFiles(from: base, to: head)
+    pairs = ClusterPairs(base, head)
   }
 
   /// Returns the changes from `base` to `head`. Without the `oldBaseline` of the base, an entry counts
-  /// as old if it was written for one of the base's findings.
-  package static func report(from base: Side, to head: Side, oldBaseline: Baseline? = nil)
+  /// as old if it was written for one of the base's findings. With `isStrict`, every file that is not compared fails.
+  package static func report(
+    from base: Side, to head: Side, oldBaseline: Baseline? = nil, isStrict: Bool = false
+  )
     -> DiffReport
   {
     var head = head
@@ -29,12 +33,11 @@ package struct RevisionDiff {
     let entries =
       oldBaseline?.entries ?? head.baseline?.entries.filter { messages.contains($0.message) } ?? []
     head.oldBaseline = Set(entries.map(\.wording))
-    return RevisionDiff(base: base, head: head).report()
+    return RevisionDiff(base: base, head: head).report(isStrict: isStrict)
   }
 
-  private func report() -> DiffReport {
-    var pairs = ClusterPairs(base, head).pairs
-    pairs.sort { ByteSearch.isOrdered($0.name, $1.name) }
+  private func report(isStrict: Bool) -> DiffReport {
+    var pairs = pairs.pairs.sorted { ByteSearch.isOrdered($0.name, $1.name) }
 
     // A cluster cannot be compared if one of its files is invalid in either revision.
     let broken = head.reading.problems.map(\.path)
@@ -57,15 +60,19 @@ package struct RevisionDiff {
     let causes = Set(entries.flatMap(\.files))
     let notCompared =
       (repairs.problems.map(\.path) + uncompared.paths.filter { !causes.contains($0) }).uniqued
+    let deciding = DecidingChanges(in: self, uncompared: uncompared).all.filter {
+      !causes.contains($0.path)
+    }
     let problems = [ownProblemsOfBase, head.report.problems].filter { !$0.isEmpty }
     let outcome = DiffVerdict.outcome(
-      of: entries, uncompared: notCompared, problems: problems,
-      isStrict: head.reading.options.isStrict)
+      of: entries, deciding: deciding, uncompared: notCompared, problems: problems,
+      isStrict: isStrict)
 
     var report = DiffReport(entries: entries, outcome: outcome)
     report.unreadable = unreadable
     report.repaired = repairs.problems
     report.uncompared = notCompared
+    report.decidingChanges = deciding
     report.problems = problems
     return report
   }
@@ -135,17 +142,5 @@ package struct RevisionDiff {
       base.reading.file($0).map(base.relativePath(of:))
     }
     return paths.contains { own.contains(head.relativePath($0)) }
-  }
-
-  /// Returns whether the head still has the main file of a cluster that it no longer reads.
-  func isUnread(_ cluster: Cluster) -> Bool {
-    if hasFile(cluster, among: head.reading.unchecked.map(\.path)) { return true }
-    guard base.reading.describedClusters.contains(where: { $0 === cluster }),
-      let path = base.reading.file(cluster.anchor.file).map(base.relativePath(of:)),
-      let file = head.reading.files.first(where: { head.relativePath(of: $0) == path })
-    else { return false }
-    // Another cluster may use the file, or a better source may have replaced it.
-    let outcome = head.reading.dispositions[file.id]?.outcome
-    return !file.bytes.isEmpty && [nil, .ignored].contains(outcome)
   }
 }

@@ -1,89 +1,85 @@
 internal import Rendering
+internal import Settings
+internal import Synchronization
 internal import Syntax
 internal import SystemCalls
 
 /// The files of a commit, at the paths that they would have in the work tree. That includes symlinks, and
 /// the submodules that are checked out. Paths outside the repository lead to the disk.
-struct RevisionTree: FileTree {
-  private struct Blob {
-    let hash: ArraySlice<UInt8>
-    let size: Int
-    let isLink: Bool
-    /// The directory of the repository or submodule that stores the blob.
-    let repository: String
+final class RevisionTree: FileTree {
+  private struct State {
+    var contents = RevisionContents()
+    /// The blobs that were asked for during `loadFiles`; `nil` at any other time.
+    var requests: [RevisionContents.Blob]?
+    /// The first error from git. A reader would take it for a file that cannot be read, and carry on.
+    var failure: Refusal?
   }
 
   let isOnDisk = false
 
   private let workingDirectory = System.currentDirectory
   private let top: String
-  // These are all by absolute path.
-  private var blobs: [String: Blob] = [:]
-  private var directories: [String: [System.Entry]] = [:]
-  private var preloaded: [String: [UInt8]] = [:]
+  private let state: Mutex<State>
 
   /// The most symlinks to follow in one path, as on Linux. It ends a loop.
   private static let maxLinks = 40
-  /// A larger file is rarely config, so it is read only on demand.
-  private static let maxPreloadedSize = 1 << 20
 
-  /// Lists the commit. Starting git is slow, so the files below `paths` are read in one call.
-  init(of commit: String, preloading paths: [String]) throws(Refusal) {
-    top = String(
-      decoding: try Revision.git(["rev-parse", "--show-toplevel"]).dropLast(), as: UTF8.self)
-    directories[top] = []
-    try addEntries(of: commit, in: top)
-    try preload(blobs.filter(\.value.isLink))
+  /// Lists a commit. With `isLimitedToCheckout`, the files that a sparse checkout lacks are left out, so that they
+  /// do not look deleted.
+  init(of commit: String, in git: Git, isLimitedToCheckout: Bool) throws(Refusal) {
+    top = try git.line(["rev-parse", "--show-toplevel"]) ?? System.currentDirectory
 
-    let roots = paths.compactMap { resolve($0) }
-    if let outside = roots.first(where: isOutside) {
-      throw Refusal("\(outside) is outside the repository")
-    }
-    let wanted = blobs.filter { path, blob in
-      blob.size <= Self.maxPreloadedSize && roots.contains { "\(path)/".hasPrefix("\($0)/") }
-    }
-    try preload(wanted)
+    var initial = State()
+    try initial.contents.list(
+      .init(git: git, commit: commit), at: top,
+      omitting: isLimitedToCheckout ? try Self.pathsOutsideCheckout(of: git, at: top) : [])
+    state = Mutex(initial)
   }
 
-  private mutating func addEntries(of commit: String, in repository: String) throws(Refusal) {
-    let listing = try Revision.git(["ls-tree", "-r", "-t", "-l", "-z", commit], in: repository)
+  private static func pathsOutsideCheckout(of git: Git, at top: String) throws(Refusal) -> Set<
+    String
+  > {
+    let entries = try git.output(["ls-files", "-t", "-z", "--full-name", ":/"]).split(
+      separator: 0)
+    let skipped = entries.filter { $0.first == UInt8(ascii: "S") }.map {
+      String(decoding: $0.dropFirst(2), as: UTF8.self)
+    }
+    return Set(skipped.filter { System.kind(of: "\(top)/\($0)") == nil })
+  }
 
-    for line in listing.split(separator: 0) {
-      // A line is `MODE TYPE HASH SIZE`, a tab and the path.
-      guard let tab = line.firstIndex(of: UInt8(ascii: "\t")) else { continue }
-      let fields = line[..<tab].split(separator: UInt8(ascii: " "))
-      guard fields.count == 4 else { continue }
-      let words = fields.map { String(decoding: $0, as: UTF8.self) }
-      let path = repository + "/" + String(decoding: line[(tab + 1)...], as: UTF8.self)
+  // MARK: Loading
 
-      if words[1] == "blob" {
-        // A blob that the clone lacks has no size, and is missing from the work tree too.
-        guard let size = Int(words[3]) else { continue }
-        let isLink = words[0] == "120000"
-        blobs[path] = Blob(hash: fields[2], size: size, isLink: isLink, repository: repository)
-        addEntry(at: path, kind: isLink ? .link : .file)
-        continue
+  /// Loads all files that `scan` tries to read at once, because starting git is slow, and fetching is slower.
+  /// Meanwhile, only the `.haplan.yaml` files can be read, since they decide what a scan excludes.
+  func loadFiles(readBy scan: () -> Void) throws(Refusal) {
+    state.withLock { $0.requests = [] }
+    scan()
+    let requests = state.withLock { $0.requests.take() } ?? []
+    access { contents throws(Refusal) in try contents.load(requests) }
+    try throwIfGitFailed()
+  }
+
+  func throwIfGitFailed() throws(Refusal) {
+    if let failure = state.withLock({ $0.failure }) { throw failure }
+  }
+
+  /// Returns the result of `body`, or `nil` once git has failed.
+  @discardableResult private func access<Result: Sendable>(
+    _ body: (inout RevisionContents) throws(Refusal) -> Result?
+  ) -> Result? {
+    state.withLock { state in
+      guard state.failure == nil else { return nil }
+      do throws(Refusal) {
+        return try body(&state.contents)
+      } catch {
+        state.failure = error
+        return nil
       }
-
-      directories[path] = []
-      addEntry(at: path, kind: .directory)
-      let isCheckedOutSubmodule = words[1] == "commit" && System.kind(of: "\(path)/.git") != nil
-      // A shallow submodule may lack an earlier commit, in which case its clusters show as new.
-      if isCheckedOutSubmodule { try? addEntries(of: words[2], in: path) }
     }
   }
 
-  private mutating func addEntry(at path: String, kind: System.EntryKind) {
-    let entry = System.Entry(name: PathName.base(path), kind: kind)
-    if System.Temporary.isName(entry.name) { return }
-    directories[PathName.directory(of: path) ?? top, default: []].append(entry)
-  }
-
-  private mutating func preload(_ wanted: [String: Blob]) throws(Refusal) {
-    for (repository, files) in Dictionary(grouping: wanted, by: \.value.repository) {
-      let contents = try Revision.contents(of: files.map(\.value.hash), in: repository)
-      for (file, bytes) in zip(files, contents) { preloaded[file.key] = bytes }
-    }
+  private func enter(_ directory: String) {
+    access { contents throws(Refusal) in try contents.enter(directory) }
   }
 
   // MARK: Lookups
@@ -91,39 +87,60 @@ struct RevisionTree: FileTree {
   func kind(of path: String, followingLinks: Bool) -> System.EntryKind? {
     guard let path = resolve(path, followingLastLink: followingLinks) else { return nil }
     if isOutside(path) { return System.kind(of: path, followingLinks: followingLinks) }
-    if let blob = blobs[path] { return blob.isLink ? .link : .file }
-    return directories[path] == nil ? nil : .directory
+    if let blob = blob(at: path) { return blob.isLink ? .link : .file }
+    return access { $0.directories[path] } == nil ? nil : .directory
   }
 
   func list(_ directory: String) throws(System.Failure) -> [System.Entry] {
     let path = resolve(directory)
     if let path, isOutside(path) { return try System.list(path) }
-    guard let path, let entries = directories[path] else {
+    if let path { enter(path) }
+    guard let path, let entries = access({ $0.directories[path] }) else {
       throw System.Failure(message: "is not a directory in this revision")
     }
+
+    // A scan follows every symlink that it lists.
+    let links = entries.filter { $0.kind == .link }.compactMap { blob(at: "\(path)/\($0.name)") }
+    access { contents throws(Refusal) in try contents.load(links) }
     return entries.sorted { ByteSearch.isOrdered($0.name, $1.name) }
   }
 
   func read(_ file: String, limit: Int) throws(System.Failure) -> [UInt8] {
     let path = resolve(file)
     if let path, isOutside(path) { return try System.read(path, limit: limit) }
-    guard let path, let blob = blobs[path] else {
+    guard let blob = path.flatMap(blob) else {
       throw System.Failure(message: "does not exist in this revision")
     }
-    guard blob.size <= limit else {
-      throw System.Failure(message: "is larger than \(limit >> 20) MiB")
-    }
-    if let bytes = preloaded[path] { return bytes }
 
-    guard let bytes = try? Revision.contents(of: [blob.hash], in: blob.repository).first else {
-      throw System.Failure(message: "cannot be read from this revision")
+    let isPostponed =
+      !ConfigurationFinder.isName(PathName.base(file))
+      && state.withLock { $0.requests?.append(blob) } != nil
+    if isPostponed { return [] }
+
+    switch content(of: blob) {
+    case .bytes(let bytes) where bytes.count <= limit: return bytes
+    case .bytes, .tooLarge: throw System.Failure(message: "is larger than \(limit >> 20) MiB")
+    case .missing, nil: throw System.Failure(message: "is missing from this clone")
     }
-    return bytes
+  }
+
+  /// Returns whether the commit has a file whose contents the clone lacks.
+  func lacksContents(of file: String) -> Bool {
+    guard case .missing = resolve(file).flatMap(blob).flatMap(content) else { return false }
+    return true
   }
 
   func isSame(_ path: String, _ other: String) -> Bool { resolve(path) == resolve(other) }
 
+  func isOutsideRepository(_ path: String) -> Bool { resolve(path).map(isOutside) ?? false }
+
   private func isOutside(_ path: String) -> Bool { !"\(path)/".hasPrefix("\(top)/") }
+
+  private func blob(at path: String) -> RevisionContents.Blob? { access { $0.blobs[path] } }
+
+  private func content(of blob: RevisionContents.Blob) -> Git.Content? {
+    access { contents throws(Refusal) in try contents.content(of: blob) }
+  }
 
   /// Returns the absolute path without symlinks, `.` and `..`, or `nil` if the symlinks form a loop.
   private func resolve(_ path: String, followingLastLink: Bool = true) -> String? {
@@ -138,6 +155,7 @@ struct RevisionTree: FileTree {
         continue
       }
 
+      enter(resolved)
       let next = "\(resolved)/\(name)"
       let isFollowed = followingLastLink || !remaining.isEmpty
       guard isFollowed, let target = linkTarget(at: next) else {
@@ -154,9 +172,9 @@ struct RevisionTree: FileTree {
   }
 
   private func linkTarget(at path: String) -> String? {
-    if let blob = blobs[path] {
-      guard blob.isLink, let bytes = preloaded[path] else { return nil }
-      return String(decoding: bytes, as: UTF8.self)
+    if let blob = blob(at: path) {
+      guard blob.isLink, case .bytes(let target) = content(of: blob) else { return nil }
+      return String(decoding: target, as: UTF8.self)
     }
 
     // The repository itself may be reached through a symlink.

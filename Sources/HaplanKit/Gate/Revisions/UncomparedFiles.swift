@@ -18,6 +18,14 @@ struct UncomparedFiles {
     let changedPaths = unseen.union(inventories).filter(changed.contains)
     paths = changedPaths.map(head.displayPath).sorted(by: ByteSearch.isOrdered)
   }
+
+  /// Returns whether a file may create machines in ways that haplan does not evaluate.
+  static func isProgram(_ path: String) -> Bool {
+    [
+      ".tf", ".tfvars", ".tfvars.json", ".tpl", ".tftpl", ".j2", ".sh", ".bash", ".env",
+      "Vagrantfile",
+    ].contains(where: path.hasSuffix)
+  }
 }
 
 /// An inventory group that may be a control plane, as both sides can have it.
@@ -28,20 +36,21 @@ private struct GroupOfHosts: Hashable {
 }
 
 extension RevisionDiff.Side {
-  /// The extensions of files that may create machines in ways that haplan does not evaluate.
-  private static let programEndings = [
-    ".tf", ".tfvars", ".tpl", ".tftpl", ".j2", ".sh", "Vagrantfile",
-  ]
-
   /// The paths of the files that may decide what is deployed, and that no figure rests on.
   fileprivate var unseenPaths: [String] {
-    reading.unchecked.map(\.path) + setAsidePaths + unappliedPatchPaths
+    reading.unchecked.map(\.path) + setAsidePaths + unappliedPatchPaths + chartValuesPaths
       + reading.models.flatMap(unevaluatedPaths)
   }
 
   /// The paths of the files that haplan recognized and then set aside, apart from samples, backups and documentation.
   private var setAsidePaths: [String] {
-    let excluded = reading.exclusions.filter(\.isRealConfig)
+    // Examples stand for the real config if there is no other.
+    let hasOnlyExamples = reading.describedClusters.allSatisfy {
+      reading.examples.contains($0.mainFile)
+    }
+    let excluded = reading.exclusions.filter {
+      $0.isRealConfig || hasOnlyExamples && $0.disposition.rule.setsAsideRealConfig
+    }
     let skipped = reading.inputs.filter { input in
       // A Vagrantfile may create the machines of any cluster, even if it does not mention Kubernetes.
       let mayCreateMachines = input.file.name == "Vagrantfile" && !reading.describedClusters.isEmpty
@@ -68,6 +77,23 @@ extension RevisionDiff.Side {
       .map(\.file.path)
   }
 
+  /// The paths of the values of the charts whose templates hold control-plane config.
+  private var chartValuesPaths: [String] {
+    let templates = reading.inputs.filter { $0.isRecognized || $0.nearMiss != nil }.filter(
+      \.mayBeDeployed)
+    let charts = reading.files.filter { $0.name == "Chart.yaml" }.map {
+      String($0.path.dropLast($0.name.count))
+    }
+    return charts.filter { chart in
+      templates.contains { $0.file.path.hasPrefix(chart + "templates/") }
+    }
+    .flatMap { chart in
+      reading.files.map(\.path).filter {
+        $0.hasPrefix(chart) && $0.dropFirst(chart.count).hasSubstring("values")
+      }
+    }
+  }
+
   /// Returns the paths of the files that may give facts which a cluster lacks, or which `.haplan.yaml` stands in for.
   func unevaluatedPaths(of cluster: Cluster) -> [String] {
     let places = cluster.unevaluated.compactMap { reading.file($0.span.file)?.path }
@@ -83,7 +109,7 @@ extension RevisionDiff.Side {
     let unread = Set(reading.inputs.filter(\.documents.isEmpty).map(\.file.path))
     let programs = paths(beside: cluster.files.compactMap { reading.file($0)?.path }).filter {
       path in
-      unread.contains(path) && Self.programEndings.contains(where: path.hasSuffix)
+      unread.contains(path) && UncomparedFiles.isProgram(path)
     }
     return places + patches + programs
   }

@@ -6,225 +6,158 @@ internal import Syntax
 
 /// The differences between a table's recorded facts and the current ones, as far as the table shows them.
 struct FactChanges {
-  /// Identifies one figure of a service, or of the cluster if `service` is `nil`.
-  private struct Key: Hashable {
-    let subject: String
-    let service: Service?
+  private typealias Key = RecordedFigures.Key
 
-    var timing: Timing? { service == nil ? Timing(rawValue: subject) : nil }
-    var isTime: Bool { timing != nil || subject + " " == TableFacts.crashFailover }
-  }
+  /// The changes to the parts of the cluster, in the words of `diff`. They only explain the other changes.
+  let causes: [String]
 
-  private typealias Figure = (key: Key, value: String)
-
-  private struct Change: Hashable {
-    let subject: String
-    let text: String
-  }
-
-  let texts: [String]
-  /// Whether a recorded fact no longer holds, as opposed to new facts having been added.
-  let isStale: Bool
+  private let keys: [Key]
+  private let oldValues: [Key: String]
+  private let newValues: [Key: String]
+  private let layout: TableLayout
+  private let shown: ShownFacts
 
   /// Compares two lists of `TableFacts` lines, of which `old` has the given layout.
   init(from old: [String], in layout: TableLayout, to new: [String], shown: ShownFacts) {
-    let (oldFigures, newFigures) = Self.withSharedReplicaCounts(
-      old: Self.figures(old, shown), new: Self.figures(new, shown), in: layout)
-    let oldValues = Dictionary(oldFigures, uniquingKeysWith: { first, _ in first })
-    let newValues = Dictionary(newFigures, uniquingKeysWith: { first, _ in first })
-    let keys = (oldFigures + newFigures).map(\.key)
+    let (before, after) = (RecordedFigures(old), RecordedFigures(new))
+    let oldFigures = Self.shownValues(of: before, shown)
+    let newFigures = Self.shownValues(of: after, shown)
 
-    let recordedServices = Set(oldFigures.map(\.key.service))
-    let isFactSupplied = oldValues.keys.contains {
-      $0.subject.hasPrefix(Self.unknownPrefix) && newValues[$0] == nil
+    self.layout = layout
+    self.shown = shown
+    causes = before.parts.flatMap { after.parts?.changes(since: $0) } ?? []
+    oldValues = Dictionary(oldFigures) { first, _ in first }
+    newValues = Dictionary(newFigures) { first, _ in first }
+    keys = (oldFigures + newFigures).map(\.0).uniqued.filter { [oldValues, newValues] key in
+      // A side without replica counts has tolerances instead, or did not record them.
+      let isOnBothSides = oldValues[key] != nil && newValues[key] != nil
+      return key.figure != .replicas || layout.recordsCertainPoints && isOnBothSides
     }
-    isStale = keys.contains { key in
-      if key.isTime {
-        // A table that stated no range cannot be wrong about it.
-        guard let stated = oldValues[key] else { return false }
-        let ranges = [stated, newValues[key] ?? ""].compactMap { shown.range($0, of: key.timing) }
-        return ranges.count < 2 || ranges[1].clamped(to: ranges[0]) != ranges[1]
-      }
-      // A table makes no claim about a service that was added in a later release.
-      guard recordedServices.contains(key.service) else { return false }
-
-      // While a status stays unknown, a supplied fact may reveal an old single point of failure.
-      let status = Key(subject: "", service: key.service)
-      let staysUnknown = oldValues[status] == "unknown" && newValues[status] == "unknown"
-      if staysUnknown, key.subject.hasPrefix(Self.stoppedByPrefix), oldValues[key] == nil {
-        return layout.recordsCertainPoints && !isFactSupplied
-      }
-      return Self.isContradicted(key, old: oldValues[key], new: newValues[key])
-    }
-
-    var changes: [(change: Change, service: Service?)] = []
-    for key in keys {
-      guard let text = Self.text(for: key, old: oldValues[key], new: newValues[key], shown) else {
-        continue
-      }
-      changes.append((Change(subject: key.subject, text: text), key.service))
-    }
-    texts = Self.lines(for: changes)
   }
 
-  /// Drops the replica counts that only one side has, because the other has tolerances instead, or did not
-  /// record them.
-  private static func withSharedReplicaCounts(old: [Figure], new: [Figure], in layout: TableLayout)
-    -> (old: [Figure], new: [Figure])
-  {
-    let shared = Set(old.map(\.key)).intersection(new.map(\.key))
-    func isCompared(_ figure: Figure) -> Bool {
-      guard figure.key.subject.hasPrefix(TableFacts.replicas) else { return true }
-      return layout.recordsCertainPoints && shared.contains(figure.key)
+  /// Returns the values that the table shows, at its precision.
+  private static func shownValues(of figures: RecordedFigures, _ shown: ShownFacts) -> [(
+    Key, String
+  )] {
+    figures.values.compactMap { key, value in
+      switch key.figure {
+      case .times: Timing(rawValue: key.item).map(shown.shows) == false ? nil : (key, value)
+      case .availability(let service): shown.availability(value, of: service).map { (key, $0) }
+      default: (key, value)
+      }
     }
-    return (old.filter(isCompared), new.filter(isCompared))
   }
 
-  /// Returns one line for each distinct change. It names the services if only some are affected.
-  private static func lines(for changes: [(change: Change, service: Service?)]) -> [String] {
-    let changedSubjects = Set(changes.map(\.change.subject))
-    return changes.grouped(by: \.change).compactMap { group -> String? in
-      let change = group[0].change
+  // MARK: Staleness
+
+  /// Whether a recorded fact no longer holds, as opposed to new facts having been added.
+  var isStale: Bool { keys.contains { oldValues[$0] != newValues[$0] && isContradicted($0) } }
+
+  /// Returns whether a value that has changed contradicts the table. Learning something that a table omitted or
+  /// called unknown contradicts nothing, unless it turns out to be an outage.
+  private func isContradicted(_ key: Key) -> Bool {
+    let (old, new) = (oldValues[key], newValues[key])
+
+    // A table makes no claim about a service that was added in a later release.
+    if let service = key.figure.service, oldValues[Key(figure: .status(service))] == nil {
+      return false
+    }
+
+    switch key.figure {
+    case .parts, .outages, .missingFacts: return false
+    case .times: return old != nil && !isWithinStatedRange(key)
+    case .etcd: return old != nil && old != "unknown"
+    // More replicas may only mean that more of their files were found.
+    case .replicas: return new.flatMap { Int($0) } ?? 0 < old.flatMap { Int($0) } ?? 0
+    case .requirements: return true
+    case .singlePoints(let service) where old == nil && staysUnknown(service):
+      // A supplied fact may reveal an old single point of failure.
+      return layout.recordsCertainPoints && !isAnyFactSupplied
+    // Omission is a claim, because a service lists all that it depends on.
+    case .singlePoints, .availability: return true
+    case .status, .tolerance:
+      // "0 of 3" means that no failure is tolerated.
+      if old == "unknown" { return new == "down" || new?.hasPrefix("0 of ") == true }
+      let confirmsUpperBound = new.map { old == "at most \($0)" } ?? false
+      return !confirmsUpperBound
+    }
+  }
+
+  private func isWithinStatedRange(_ key: Key) -> Bool {
+    guard let stated = range(oldValues[key], of: key), let current = range(newValues[key], of: key)
+    else {
+      return false
+    }
+    return current.clamped(to: stated) == current
+  }
+
+  private func range(_ recorded: String?, of key: Key) -> ClosedRange<Double>? {
+    recorded.flatMap { shown.range($0, of: Timing(rawValue: key.item)) }
+  }
+
+  private func staysUnknown(_ service: Service) -> Bool {
+    let status = Key(figure: .status(service))
+    return oldValues[status] == "unknown" && newValues[status] == "unknown"
+  }
+
+  private var isAnyFactSupplied: Bool {
+    oldValues.keys.contains { $0.figure == .missingFacts && newValues[$0] == nil }
+  }
+
+  // MARK: Words
+
+  /// One line for each distinct change. It names the services if only some are affected.
+  var texts: [String] {
+    let changes = keys.compactMap { key in text(for: key).map { (key: key, text: $0) } }
+    let changedClasses = Set(changes.filter { $0.key.isTolerance }.map(\.key.item))
+
+    return changes.grouped(by: \.text).compactMap { group -> String? in
+      let (key, text) = group[0]
       // Omit `stopped by zone:a` if the tolerance for `zone` already shows the change.
-      if change.subject.hasPrefix(stoppedByPrefix) {
-        let type = change.subject.dropFirst(stoppedByPrefix.count).prefix { $0 != ":" }
-        if changedSubjects.contains(String(type)) { return nil }
+      if case .singlePoints = key.figure, changedClasses.contains(key.classOfElement.name) {
+        return nil
       }
 
       // `.controlPlane` only combines the other services, so it is neither named nor counted.
-      let services = group.compactMap(\.service).uniqued.filter { $0 != .controlPlane }
+      let services = group.compactMap(\.key.figure.service).uniqued.filter { $0 != .controlPlane }
       let affectsAll = services.isEmpty || services.count == Service.allCases.count - 1
-      if affectsAll { return change.text }
-      return "\(change.text) (\(services.map(\.spoken).joined(separator: ", ")))"
+      return affectsAll ? text : "\(text) (\(services.map(\.spoken).joined(separator: ", ")))"
     }
-  }
-
-  private static let stoppedByPrefix = "stopped by "
-  private static let unknownPrefix = "unknown "
-  private static let unavailability = "unavailability"
-
-  /// Parses the lines after the first, which only names the cluster, and keeps the figures that are shown.
-  private static func figures(_ lines: [String], _ shown: ShownFacts) -> [Figure] {
-    lines.dropFirst().flatMap { figures(inLine: $0) }.compactMap { key, value in
-      if let timing = key.timing, !shown.shows(timing) { return nil }
-      guard key.subject == unavailability else { return (key, value) }
-      return shown.availability(value, of: key.service).map { (key, $0) }
-    }
-  }
-
-  /// Parses one line. Its first word determines its form.
-  private static func figures(inLine line: String) -> [Figure] {
-    func figure(_ subject: String, value: String) -> Figure {
-      (Key(subject: subject, service: nil), value)
-    }
-
-    let words = line.split(separator: " ").map { String($0) }
-    guard let firstWord = words.first else { return [] }
-    let secondWord = words.dropFirst().first ?? ""
-
-    // control-plane works, machine 1 of 3, stopped by zone:a
-    if let service = Service(rawValue: firstWord) {
-      let status: Figure = (Key(subject: "", service: service), secondWord.filter { $0 != "," })
-      let clauses = line.split(separator: ",").dropFirst()
-      return [status] + clauses.map { serviceFigure(in: $0, of: service) }
-    }
-
-    if line.hasPrefix(unknownPrefix) { return [figure(line, value: "")] }
-
-    // requirement control-plane/zone=1 met
-    // replicas api-server 3
-    if [TableFacts.requirement, TableFacts.replicas].contains(where: line.hasPrefix),
-      let value = words.last
-    {
-      return [figure(words.dropLast().joined(separator: " "), value: value)]
-    }
-
-    // etcd stacked members 3 voters 3 quorum 2
-    if firstWord == "etcd" {
-      let counts = stride(from: 2, to: words.count - 1, by: 2).map { index in
-        figure("etcd \(words[index])", value: words[index + 1])
-      }
-      return [figure("etcd", value: secondWord)] + counts
-    }
-
-    // etcdElection 1.0 to 2.0
-    return [figure(firstWord, value: words.dropFirst().joined(separator: " "))]
-  }
-
-  /// Parses a clause such as `machine 1 of 3`, or `stopped by zone:a`, which has no value.
-  private static func serviceFigure(in clause: Substring, of service: Service) -> Figure {
-    let text = String(clause.drop { $0 == " " })
-    if text.hasPrefix(stoppedByPrefix) { return (Key(subject: text, service: service), "") }
-
-    let subject = String(text.prefix { $0 != " " })
-    return (Key(subject: subject, service: service), String(text.dropFirst(subject.count + 1)))
-  }
-
-  /// Returns whether an old statement is contradicted. Learning something that a table omitted or
-  /// called unknown contradicts nothing, unless it turns out to be an outage.
-  private static func isContradicted(_ key: Key, old: String?, new: String?) -> Bool {
-    guard old != new, !key.subject.hasPrefix(unknownPrefix) else { return false }
-    // Omission is a claim: a service lists all it depends on, and all requirements are listed.
-    guard let old else {
-      return key.service != nil || key.subject.hasPrefix(TableFacts.requirement)
-    }
-    // "0 of 3" means that no failure is tolerated.
-    if old == "unknown" { return new == "down" || new?.hasPrefix("0 of ") == true }
-    guard let new else { return true }
-    // More replicas may only mean that more of their files were found.
-    if key.subject.hasPrefix(TableFacts.replicas) { return Int(new) ?? 0 < Int(old) ?? 0 }
-
-    let confirmsUpperBound = old == "at most \(new)"
-    return !confirmsUpperBound
   }
 
   /// Returns a description such as `zones that can be lost: 1 → 0`, or `nil` if the table would read the same.
-  /// A `nil` value means that the fact is absent. An empty subject is the status of a service.
-  private static func text(for key: Key, old: String?, new: String?, _ shown: ShownFacts) -> String?
-  {
+  private func text(for key: Key) -> String? {
+    let (old, new) = (oldValues[key], newValues[key])
     guard old != new else { return nil }
-    let subject = key.subject
-    func rest(after prefix: String) -> String? {
-      subject.hasPrefix(prefix) ? String(subject.dropFirst(prefix.count)) : nil
-    }
+
     func change(absent: String) -> String {
-      transition(from: old.map(ShownFacts.value) ?? absent, to: new.map(ShownFacts.value) ?? absent)
+      Self.transition(
+        from: old.map(ShownFacts.value) ?? absent, to: new.map(ShownFacts.value) ?? absent)
     }
 
-    if key.isTime {
-      let times = [old, new].map { recorded in
-        recorded.flatMap { shown.range($0, of: key.timing) }.map(ShownFacts.text) ?? "unknown"
-      }
-      let title = ShownFacts.title(of: key.timing)
-      return times[0] == times[1] ? nil : "\(title): \(times[0]) → \(times[1])"
-    }
-    if let fact = rest(after: unknownPrefix) {
-      return (new == nil ? "now known: " : "now unknown: ") + ShownFacts.noun(ofUnknown: fact)
-    }
-    if let label = rest(after: stoppedByPrefix) {
-      let type = FailureClass(String(label.prefix { $0 != ":" }))
-      let name = label.drop { $0 != ":" }.dropFirst()
+    switch key.figure {
+    case .parts, .outages: return nil
+    case .etcd:
       return
-        "\(Words.noun(of: type)) \(name) is \(new == nil ? "no longer" : "now") a single point of failure"
-    }
-    if let id = rest(after: TableFacts.requirement) {
-      return "\(shown.requirement(id)): \(change(absent: "not listed"))"
-    }
-    if let type = rest(after: TableFacts.replicas) {
-      return "\(Words.plural(of: FailureClass(type))): \(change(absent: "none"))"
-    }
-
-    switch subject {
-    case "": return "status: \(change(absent: "unknown"))"
-    case unavailability: return "availability: \(change(absent: "unknown"))"
-    case "etcd": return "etcd topology: \(change(absent: "unknown"))"
-    case "etcd voters": return "etcd voting members: \(change(absent: "unknown"))"
-    case _ where key.service == nil: return "\(subject): \(change(absent: "unknown"))"
-    // A component type that cannot cause an outage has no recorded figure.
-    default:
-      let type = FailureClass(subject)
-      let absent = if case .domain = type { "not stated" } else { "any" }
+        "etcd \(key.item == "voters" ? "voting members" : key.item): \(change(absent: "unknown"))"
+    case .status: return "status: \(change(absent: "unknown"))"
+    case .tolerance:
+      let type = FailureClass(key.item)
+      let absent =
+        new == nil ? shown.unrecordedTolerance(of: type) : ShownFacts.omittedTolerance(of: type)
       return "\(Words.plural(of: type)) that can be lost: \(change(absent: absent))"
+    case .singlePoints:
+      let name = key.item.drop { $0 != ":" }.dropFirst()
+      return "\(Words.noun(of: key.classOfElement)) \(name) is \(new == nil ? "no longer" : "now") "
+        + "a single point of failure"
+    case .availability: return "availability: \(change(absent: "unknown"))"
+    case .replicas: return "\(Words.plural(of: FailureClass(key.item))): \(change(absent: "none"))"
+    case .times:
+      let times = [old, new].map { range($0, of: key).map(ShownFacts.text) ?? "unknown" }
+      let title = ShownFacts.title(of: Timing(rawValue: key.item))
+      return times[0] == times[1] ? nil : "\(title): \(times[0]) → \(times[1])"
+    case .missingFacts: return shown.text(ofMissingFact: key.item, isSupplied: new == nil)
+    case .requirements: return "\(shown.requirement(key.item)): \(change(absent: "not listed"))"
     }
   }
 
@@ -238,4 +171,11 @@ struct FactChanges {
     }
     return "\(old) → \(new)"
   }
+}
+
+extension RecordedFigures.Key {
+  fileprivate var isTolerance: Bool { if case .tolerance = figure { true } else { false } }
+
+  /// The class of a single point of failure, whose item reads `zone:a`.
+  fileprivate var classOfElement: FailureClass { FailureClass(String(item.prefix { $0 != ":" })) }
 }

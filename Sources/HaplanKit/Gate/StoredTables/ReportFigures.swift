@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// Compares the figures of two JSON reports, ignoring sentences and keys that only one report has.
+/// Compares every number of two JSON reports for `--exact`, ignoring sentences and keys that only one report has.
 enum ReportFigures {
   /// A number or Boolean, with a path such as `cluster prod: etcd.quorum`.
   private typealias Figure = (path: String, value: String)

@@ -79,17 +79,35 @@ struct ShownFacts {
 
   // MARK: Other facts
 
-  /// Returns the noun for a recorded unknown, such as `cluster front-door` or `node:m1 zone`.
-  static func noun(ofUnknown recorded: String) -> String {
+  /// Returns the words for a missing fact that only one side has, such as `cluster front-door` or `node:m1 zone`.
+  func text(ofMissingFact recorded: String, isSupplied: Bool) -> String {
     let about = recorded.prefix { $0 != " " }
     let fact = String(recorded.dropFirst(about.count + 1))
     let nouns: [MissingFact.Topic: String] = [
       .clientAccess: "load balancer", .nodeCount: "number of control-plane nodes",
-      .members: "etcd members",
+      .members: "etcd members", .failureDomains: "zone", .kubernetesVersion: "Kubernetes version",
       .etcdEndpoints: "value of --etcd-servers", .datastore: "etcd topology", .vip: "VIP",
     ]
+    guard let noun = MissingFact.Topic(rawValue: fact).flatMap({ nouns[$0] }) else {
+      // Only a current fact has a message.
+      let current = assessment.unknowns.first { TableFacts.item(of: $0) == recorded }
+      return current?.message ?? "a fact that was missing or assumed is now known"
+    }
+
     let owner = about.split(separator: ":").dropFirst().first.map { " of \($0)" } ?? ""
-    return "the \(MissingFact.Topic(rawValue: fact).flatMap { nouns[$0] } ?? fact)\(owner)"
+    return "now \(isSupplied ? "known" : "unknown"): the \(noun)\(owner)"
+  }
+
+  /// Returns the tolerance that a table implies by omitting a class. A component type that cannot cause an outage
+  /// has no figure.
+  static func omittedTolerance(of type: FailureClass) -> String {
+    if case .domain = type { "not stated" } else { "any" }
+  }
+
+  /// Returns the current tolerance for a class that has no figure.
+  func unrecordedTolerance(of type: FailureClass) -> String {
+    if case .domain = type { return Self.omittedTolerance(of: type) }
+    return assessment.elements(of: type).isEmpty ? "none found" : Self.omittedTolerance(of: type)
   }
 
   /// Returns a recorded unavailability as the table prints it, or `nil` if it omits that service's.

@@ -34,19 +34,20 @@ package enum TableCheck {
       let current = TableFacts(cluster)
       let title = current.title
 
-      let shown = table.facts.lines.filter { $0.hasPrefix(TableFacts.printed) }
-      let gone = shown.filter { line in !current.placement.contains { $0.line == line } }
-      stale += gone.map { "\(title): the table \($0), but the config does not" }
-
-      let figures = table.facts.lines.dropFirst().filter { !shown.contains($0) }
+      let gone = table.shownNames.filter { line in !current.placement.contains { $0.line == line } }
       let shownFacts = ShownFacts(
         of: cluster, in: table.layout, isJSON: isJSON, hasDetails: isDetailed)
       let changes = FactChanges(
-        from: [title] + figures, in: table.layout,
-        to: current.lines(in: table.layout, isJSON: isJSON),
-        shown: shownFacts)
-      let texts = changes.texts.map { "\(title): \($0)" }
-      if changes.isStale { stale += texts } else { news += texts }
+        from: table.facts.lines, in: table.layout,
+        to: current.lines(in: table.layout, isJSON: isJSON), shown: shownFacts)
+
+      let (texts, isContradicted) = (changes.texts, changes.isStale)
+      var reasons = gone.map { "the table \($0), but the config does not" }
+      if isContradicted { reasons += texts } else { news += texts.map { "\(title): \($0)" } }
+      if !reasons.isEmpty, !changes.causes.isEmpty {
+        reasons.insert(changes.causes.joined(separator: ", "), at: 0)
+      }
+      stale += reasons.map { "\(title): \($0)" }
 
       if table.isEdited { stale.append("\(title): figures in the table were edited by hand") }
     }
@@ -107,12 +108,12 @@ package enum TableCheck {
 
   private static func writtenTables(
     in text: String
-  ) -> [(facts: TableFacts, layout: TableLayout, isEdited: Bool)] {
+  ) -> [(facts: TableFacts, layout: TableLayout, shownNames: [String], isEdited: Bool)] {
     guard TableFileKind(of: text) == .json else {
-      return WrittenTable.all(in: text).map { ($0.facts, $0.layout, $0.isEdited) }
+      return WrittenTable.all(in: text).map { ($0.facts, $0.layout, $0.shownNames, $0.isEdited) }
     }
     let report = TableFacts.all(inReport: text)
-    return report.clusters.map { ($0, report.layout, false) }
+    return report.clusters.map { ($0, report.layout, $0.printedLines, false) }
   }
 
   private static func shortened(_ notices: [String]) -> [String] {

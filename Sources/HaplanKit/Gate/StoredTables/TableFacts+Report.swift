@@ -16,6 +16,7 @@ extension TableFacts {
   /// Builds the same lines from a cluster in a JSON report as `init(_:)` does from an assessment.
   private init(report cluster: DataNode) {
     var lines = ["cluster \(Self.plain(Self.text(cluster["name"]) ?? ""))"]
+    lines += cluster["parts"].map(Self.partsLines) ?? []
     func etcd(_ key: String) -> String { Self.text(cluster["etcd"]?[key]) ?? "unknown" }
     let counts = ["members", "voters", "quorum"].map { "\($0) \(etcd($0))" }
     lines.append("etcd \(etcd("topology")) \(counts.joined(separator: " "))")
@@ -32,7 +33,7 @@ extension TableFacts {
 
     for gap in Self.items(cluster["unknown"]) {
       let words = ["about", "fact"].map { gap[$0]?.text ?? "" }.joined(separator: " ")
-      lines.append("unknown \(Self.plain(words))")
+      lines.append(Self.unknown + Self.plain(words))
     }
 
     for result in Self.items(cluster["requirements"]) {
@@ -42,13 +43,29 @@ extension TableFacts {
     self.init(lines: lines)
   }
 
+  /// Returns the line of the parts, and one for each VIP that it shows.
+  private static func partsLines(_ node: DataNode) -> [String] {
+    func count(_ node: DataNode?) -> Int { text(node).flatMap { Int($0) } ?? 0 }
+
+    var parts = ClusterParts()
+    parts.nodes = count(node["nodes"])
+    parts.etcdMembers = count(node["etcdMembers"])
+    parts.loadBalancers = count(node["loadBalancers"])
+    parts.hasKubeVIP = node["kubeVIP"]?.bool() == true
+    parts.vips = texts(node["vips"])
+    for (level, value) in node["domains"]?.entries.map({ ($0.key, $0.value) }) ?? [] {
+      parts.domains[level.text] = count(value)
+    }
+    return [line(for: parts)] + parts.vips.map { printed + plain("VIP \($0)") }
+  }
+
   /// Returns a line such as `control-plane works, machine 1 of 3, stopped by zone:a`.
   private static func serviceLine(_ service: DataNode) -> String {
     var parts = ["\(service["name"]?.text ?? "") \(service["status"]?.text ?? "")"]
     parts += items(service["tolerance"]).compactMap(toleranceFact)
-    parts += texts(service["singlePointsOfFailure"]).map { "stopped by \(plain($0))" }
+    parts += texts(service["singlePointsOfFailure"]).map { stoppedBy + plain($0) }
     if let share = number(service["availability"]?["unavailability"]) {
-      parts.append("unavailability \(share)")
+      parts.append("\(unavailability)\(share)")
     }
     return parts.joined(separator: ", ")
   }

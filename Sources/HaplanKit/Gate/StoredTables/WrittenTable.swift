@@ -7,6 +7,8 @@ struct WrittenTable {
   /// Whether the visible figures differ from those that haplan wrote.
   let isEdited: Bool
   let isHTML: Bool
+  /// The visible text.
+  let text: String
   /// Whether one of the enclosing comments is missing or open, so that `place` may include the user's text.
   let isDamaged: Bool
   /// The text from the opening comment to the end of the facts comment.
@@ -18,6 +20,16 @@ struct WrittenTable {
 
   /// The lines as a message names them.
   var location: String { "lines \(lines.lowerBound)-\(lines.upperBound)" }
+
+  /// The lines of the facts that record a name which the table prints. Layouts up to 21 also recorded a machine if its
+  /// words were only scattered over the table.
+  var shownNames: [String] {
+    let words = TableWords(text)
+    return facts.printedLines.filter { line in
+      guard let name = line.wholeMatch(of: /shows machine ([^ %]+)/)?.1 else { return true }
+      return words.has(String(name))
+    }
+  }
 
   /// Returns the tables in a document, in order.
   static func all(in text: String) -> [WrittenTable] {
@@ -57,13 +69,14 @@ struct WrittenTable {
     var facts: [String] = []
 
     func table(endingAt end: String.Index, onLine lastLine: Int) -> WrittenTable {
-      let sum = Figures.sum(of: visibleLines.joined(separator: "\n"), layout: layout ?? .first)
+      let text = visibleLines.joined(separator: "\n")
+      let sum = Figures.sum(of: text, layout: layout ?? .first)
       // Facts escape `<`, so this is the start of a later comment, whose end was mistaken for ours.
       let runsIntoAnotherComment = facts.contains { $0.contains("<") }
 
       return WrittenTable(
         layout: layout ?? .first, facts: TableFacts(lines: facts), isEdited: checksum != sum[...],
-        isHTML: visibleLines.first?.hasPrefix("<h") == true,
+        isHTML: visibleLines.first?.hasPrefix("<h") == true, text: text,
         isDamaged: layout == nil || runsIntoAnotherComment, place: start..<end,
         lines: firstLine...lastLine, indentation: indentation)
     }

@@ -63,7 +63,7 @@ struct UnreadSettings {
   }
 
   /// Returns whether a file may configure a real cluster, unlike prose, a sample or an add-on's values.
-  private static func maySetFlags(_ file: SourceFile, reading: FileReading?, isUsed: Bool) -> Bool {
+  static func maySetFlags(_ file: SourceFile, reading: FileReading?, isUsed: Bool) -> Bool {
     // haplan's own formats report their unknown keys, and a rendered template is searched as it is written.
     let isOwnFormat = reading?.isOwnFormat == true || ConfigurationFinder.isName(file.name)
     let isProse = PathName.isPage(file.path) || PathClassifier.isPlainText(file.path)
@@ -71,12 +71,7 @@ struct UnreadSettings {
     if isUsed { return true }
 
     guard let reading, let root = reading.origin.root else { return false }
-    // A CI job is not a source of facts, but it may change a real cluster.
-    let isIllustration =
-      reading.limit.isIllustration && !PathClassifier.isPipeline(file.path)
-      || PathClassifier.isSample(file.path, below: root)
-      || PathClassifier.isAmongNotes(file.path, below: root)
-    return !isIllustration && reading.backup == nil && !isSchemaOrReport(file)
+    return reading.mayBeDeployed && !isSchemaOrReport(file)
       && !isForOtherProgram(String(file.path.trimmingPrefix(root + "/")))
   }
 
@@ -100,7 +95,7 @@ struct UnreadSettings {
   }
 
   /// Returns whether a file outside any cluster creates a throwaway one, or runs etcd for another product.
-  private static func isForOtherCluster(_ mention: SettingMention, in file: SourceFile) -> Bool {
+  static func isForOtherCluster(_ mention: SettingMention, in file: SourceFile) -> Bool {
     let throwawayWords: [StaticString] = ["kind.x-k8s.io", "k3d cluster"]
     if throwawayWords.contains(where: { ByteSearch.contains($0, in: file.bytes) }) { return true }
 

@@ -1,0 +1,96 @@
+internal import ClusterModel
+internal import Syntax
+
+/// What a key, a variable or a host name says about the machines of a control plane.
+struct TopologyName {
+  let text: String
+  /// The words in lowercase, with their meaning if they have one.
+  private let words: [(text: String, terms: KeyTerms?)]
+
+  /// The words of a machine's resources, of credentials, and of a VIP for applications.
+  private static let otherSubjects: Set = [
+    "cpu", "cpus", "vcpu", "vcpus", "core", "cores", "memory", "ram", "disk", "disks", "volume",
+    "gpu", "image",
+    "bastion", "ingress", "metallb", "service", "services", "svc", "backup", "snapshot", "metrics",
+    "password",
+    "token", "secret", "key",
+  ]
+  /// The pairs of words that have one meaning.
+  private static let compounds: Set = [
+    "controlplane", "controlplanes", "virtualip", "floatingip", "virtualipaddress",
+  ]
+
+  init(_ text: String) {
+    var words: [String] = []
+    for word in KeyTerms.words(of: text).map(\.inLowercase) {
+      if let last = words.last, Self.compounds.contains(last + word) {
+        words[words.count - 1] += word
+      } else {
+        words.append(word)
+      }
+    }
+    self.text = text
+    self.words = words.map { ($0, KeyTerms($0 == "virtualipaddress" ? "vip" : $0)) }
+  }
+
+  /// Whether it names workers, another product, or something else than machines.
+  var isAboutOtherSubject: Bool {
+    RoleWords.namesOtherProduct(text)
+      || words.contains { Self.otherSubjects.contains($0.text) || $0.terms?.subject == .worker }
+  }
+
+  /// Whether it names the control plane's machines, their number, etcd or the VIP, as `master_count` does and
+  /// `master_version` does not.
+  var namesTopology: Bool {
+    guard !isAboutOtherSubject, let role = words.indices.last(where: isRole) else { return false }
+    // A single letter is a loop's variable, or the suffix of a host name.
+    return role == words.count - 1 || describesMachines || words.last?.text.count == 1
+  }
+
+  /// Whether the last word is about machines: their number, names, addresses or failure domains.
+  var describesMachines: Bool {
+    guard let terms = words.last?.terms, !isAboutOtherSubject else { return false }
+    return isCount || terms.level != nil
+      || [Term.machines, .address, .name, .endpoint, .enabled].contains(where: terms.has)
+  }
+
+  /// Whether the last word is a number of machines.
+  var isCount: Bool { text == "for_each" || words.last?.terms?.has(.count) == true }
+
+  /// Whether the last word is `size`, which is more often a type of machine than a number.
+  var isSize: Bool { words.last?.text == "size" }
+
+  /// Whether the last word shows a list of machines.
+  var isList: Bool {
+    words.last.map { $0.text.hasSuffix("s") || $0.terms?.has(.machines) == true } ?? false
+  }
+
+  /// Whether a key with this name only groups its content, as `spec`, `hosts` and a host's own name do.
+  var isNeutral: Bool {
+    !isAboutOtherSubject
+      && (isNumbered || words.allSatisfy { $0.terms != nil }
+        || words.last?.terms?.has(.machines) == true)
+  }
+
+  var isNumbered: Bool { text.utf8.last?.isDigit == true }
+
+  private func isRole(at index: Int) -> Bool {
+    let (word, terms) = words[index]
+    let singular = word.hasSuffix("s") ? String(word.dropLast()) : word
+    if singular == "etcd" || terms?.has(.vip) == true || terms?.balancerKinds == [.kubeVIP] {
+      return true
+    }
+    // On its own, `cp` is a command.
+    if RoleWords.words(from: .role).contains(singular) { return text != "cp" }
+
+    // k3s calls its control-plane nodes servers. Such a common word needs a number, and no other word to qualify it.
+    guard RoleWords.controlPlane.contains(singular) || singular == "server" else { return false }
+    let hasNumber =
+      singular != word || isNumbered || text.hasSuffix("-")
+      || words.contains { $0.terms?.has(.count) == true }
+    return hasNumber
+      && words.allSatisfy {
+        $0.text.count == 1 || $0.text == "rke" || $0.terms?.has(.address) == false
+      }
+  }
+}
