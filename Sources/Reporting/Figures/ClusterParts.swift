@@ -35,12 +35,15 @@ package struct ClusterParts: Sendable {
     }
     // A single node may have no etcd, and haplan does not look for the load balancers in front of it.
     let isCutToOne = nodes == 1 && old.nodes > 1
-    let membersFollowNodes = old.etcdMembers == old.nodes && (etcdMembers == nodes || isCutToOne)
+    let membersFollowNodes =
+      old.etcdMembers == old.nodes && (etcdMembers == nodes || isCutToOne || nodes == 0)
     let balancersFollowNodes =
       isCutToOne || old.loadBalancers == old.nodes && loadBalancers == nodes
 
+    // A count that haplan cannot evaluate is not zero.
+    let nodeCounts = [old.nodes, nodes].map { $0 == 0 ? "unknown" : String($0) }
     let counts = [
-      change(of: "control-plane nodes", old.nodes, nodes),
+      old.nodes == nodes ? nil : "control-plane nodes \(nodeCounts[0]) → \(nodeCounts[1])",
       membersFollowNodes ? nil : change(of: "etcd members", old.etcdMembers, etcdMembers),
       balancersFollowNodes ? nil : change(of: "load balancers", old.loadBalancers, loadBalancers),
       isCutToOne ? nil : vipChange(since: old),

@@ -139,6 +139,17 @@ import Testing
           "clusters: [{name: shop, paths: [hosts.ini], flags: {scheduler: {leader-elect-lease-duration: 15s}}}]"
         )),
     edit("examples/tuning.sh", tuning, fails: false),
+    edit("Vagrantfile", "box = 1⟦|\nargs = \"--leader-elect=false\"⟧", fails: true),
+    GateRow(
+      "a copy", cluster + ["a.sh": "kube-scheduler --leader-elect=true\n"],
+      cluster + [
+        "a.sh": "kube-scheduler --leader-elect=true\n",
+        "b.sh": "kube-scheduler --leader-elect=true\n",
+      ], fails: false),
+    edit(
+      "kubeadm.yaml",
+      "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\nscheduler: {extraArgs: {leader-elect-lease-duration: ⟦30|15⟧s}}",
+      fails: false),
     edit("operator.yml", "args: [⟦|--leader-elect=true⟧]", fails: false),
   ])
   func `a deciding setting also counts when it is added`(_ row: GateRow) throws { try row.check() }

@@ -120,8 +120,19 @@ import Testing
     #expect(throws: Refusal.self) { try base.requireFiles(of: Reading.read(options)) }
   }
 
+  @Test func `a path outside the repository leads to the disk`() throws {
+    try directory.write(
+      "shared/inventory/hosts.ini", "[kube_control_plane]\nm1\nm2\nm3\n[etcd]\nm1\nm2\nm3\n")
+    try directory.write(
+      "origin/prod/cluster.yaml", "name: prod\nsources: [../../shared/inventory]\n")
+    try shell("cd origin && git add -A && git commit -qm prod && ln -s origin ../linked")
+    #expect(try sizes(at: "HEAD", in: "linked", below: "prod") == ["prod": 3])
+  }
+
   @Test func `a wrong revision or path is named`() {
-    #expect(message(at: "release", in: "origin").hasPrefix("no commit `release`"))
+    #expect(
+      message(at: "release", in: "origin").elementsEqual(
+        "no commit `release` in \(directory.file("origin").path)"))
     #expect(message(at: "HEAD", in: "origin", below: "..").hasSuffix("is outside the repository"))
   }
 }

@@ -60,6 +60,111 @@ import Testing
     #expect(!text.contains("→ any"), "\(text)")
   }
 
+  private static func zones(_ zones: String, _ more: String = "") -> Files {
+    .spec(
+      "controlPlane: {\(zones.isEmpty ? "count: 3" : "zones: {\(zones)}")}", "etcd: stacked",
+      "loadBalancers: [{name: api, kind: cloud}]", more)
+  }
+
+  private static func retry(_ period: String) -> Files {
+    lease(period).mapValues { $0.replacing("lease-duration", with: "retry-period") }
+  }
+
+  private static func rate(_ share: String) -> Files {
+    zones("", "assumptions: {node: {unavailability: \(share)}}")
+  }
+
+  private static let uncounted = Files.spec(
+    "controlPlane: {endpoint: 'api.example.test:6443'}", "etcd: stacked")
+
+  /// The two versions, whether the table is a JSON report, and the texts that the result has and lacks.
+  private static let figures: [(Files, Files, isJSON: Bool, has: [String], lacks: [String])] = [
+    (
+      zones("a: 1, b: 1, c: 1"), zones("a: 1, b: 2"), true,
+      ["zones that can be lost: 1 of 3 → 0 of 2"], ["single point"]
+    ),
+    (
+      zones("a: 2, b: 1"), zones("a: 1, b: 2"), true,
+      ["zone b is now a single point", "zone a is no longer"], []
+    ),
+    (
+      zones("a: 2, b: 2, c: 1"), zones("a: 3, b: 1, c: 1"), true, ["zones that can be lost: 1 → 0"],
+      ["etcd members:"]
+    ),
+    (
+      zones("a: 1, b: 1, c: 1"), zones(""), true, ["zones that can be lost: 1 of 3 → not stated"],
+      []
+    ),
+    (rate("0.001"), rate("0.01"), false, ["availability: 99.9"], ["etcd quorum"]),
+    (rate("0.001"), rate("0.0010001"), false, [], ["availability"]),
+    (rate("0.001"), rate("0.0010001"), true, ["availability: "], []),
+    (lease("15s"), retry("2010ms"), true, ["failover of the scheduler"], []),
+    (lease("15s"), retry("2010ms"), false, [], ["failover"]),
+    (lease("15s"), lease("5s"), false, ["status: up → down"], []),
+    (uncounted, zones(""), false, [], ["cluster"]),
+    (
+      uncounted, uncounted.mapValues { $0.replacing("{endpoint", with: "{count: 1, endpoint") },
+      false, ["→ 0 of 1"], []
+    ),
+    (spec(), spec(nodes: 7), true, [" more"], []),
+  ]
+
+  @Test(arguments: figures.indices)
+  func `a figure is compared at the precision of the table`(index: Int) throws {
+    let row = Self.figures[index]
+    let text = try Self.stale(row.0, row.1, isJSON: row.isJSON)
+    #expect(
+      row.has.allSatisfy(text.contains) && !row.lacks.contains(where: text.contains), "\(text)")
+  }
+
+  @Test func `a table makes no claim about a service that it lacks`() throws {
+    let text = try Self.stale(Self.spec(), Self.spec(), isJSON: false) {
+      $0.replacing(/\nscheduling .*/, with: "")
+    }
+    #expect(text.isEmpty)
+  }
+
+  @Test func `an exact check of an older report compares numbers, and not sentences`() throws {
+    let report = try Self.report(of: Self.spec())
+    let text = String(decoding: TableJSON.form(report.files).render(report), as: UTF8.self)
+    #expect(
+      TableCheck.changedFigures(inReport: text.replacing("\"stated\"", with: "\"seen\""), report)
+        .isEmpty)
+    #expect(
+      TableCheck.changedFigures(
+        inReport: text.replacing("\"quorum\": 2", with: "\"quorum\": 3"), report
+      ).count == 1)
+  }
+
+  @Test func `a page without a table is stale, until an update adds one`() throws {
+    let report = try Self.report(of: Self.spec())
+    #expect(
+      TableCheck.differences(in: "# Design\n", report).stale.joined().hasPrefix(
+        "no haplan table found"))
+
+    let page = try TableUpdate(of: "", at: "design.md", with: report).text
+    #expect(page.hasPrefix("<!--") && TableCheck.differences(in: page, report).stale.isEmpty)
+    #expect(try TableUpdate(of: page, at: "design.md", with: report).changes.isEmpty)
+    #expect(
+      try TableUpdate(of: "# Design", at: "design.md", with: try Self.report(of: [:])).text
+        == "# Design")
+  }
+
+  @Test func `the table of a missing cluster is located only in a user's page`() throws {
+    let (report, empty) = (try Self.report(of: Self.spec()), try Self.report(of: [:]))
+    func locations(in bytes: [UInt8], edit: (String) -> String = { $0 }) -> [String?] {
+      TableCheck.unmatchedTables(in: edit(String(decoding: bytes, as: UTF8.self)), empty).map(
+        \.location)
+    }
+    #expect(locations(in: TableMarkdown.render(report))[0]?.hasPrefix("lines 1-") == true)
+    #expect(
+      locations(in: TableMarkdown.render(report)) { String($0.drop { $0 != "\n" }) } == [
+        "its table"
+      ])
+    #expect(locations(in: TableHTML.render(report)) == [nil])
+    #expect(!TableFileKind.hasUsersText(String(decoding: TableHTML.render(report), as: UTF8.self)))
+  }
+
   private static func endpoints(last: String) -> Files {
     let urls = ["10.2.1.3", "10.2.1.10", last].map { "https://\($0):2379" }.joined(separator: ", ")
     return .inventory(nodes: 3).mapValues {

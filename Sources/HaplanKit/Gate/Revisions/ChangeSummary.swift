@@ -62,15 +62,7 @@ struct ChangeSummary {
     }
   }
 
-  private var changedParts: [String] {
-    var new = ClusterParts(after)
-    let old = ClusterParts(before)
-    // A count that the head cannot evaluate is not zero.
-    guard after.controlPlaneNodes.isEmpty, old.nodes > 0 else { return new.changes(since: old) }
-
-    (new.nodes, new.etcdMembers) = (old.nodes, old.etcdMembers)
-    return ["control-plane nodes \(old.nodes) → unknown"] + new.changes(since: old)
-  }
+  private var changedParts: [String] { ClusterParts(after).changes(since: ClusterParts(before)) }
 
   private var endpointChange: [String] {
     guard let old = before.endpoint?.value, old != after.endpoint?.value else { return [] }

@@ -74,6 +74,7 @@ struct RepairedFiles {
       isSummaryChanged: false, facts: facts, newFindings: [],
       gone: [], reasons: acceptance.generalReasons,
       failure: DiffVerdict.failure(facts: facts, newFindings: [], in: after))
+    entry.causes = ClusterParts(after).changes(since: ClusterParts(before))
     entry.files = [head.reading.file(after.mainFile)].compactMap {
       $0.map { head.displayPath(head.relativePath(of: $0)) }
     }

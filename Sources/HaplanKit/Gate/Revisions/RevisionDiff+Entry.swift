@@ -58,6 +58,9 @@ extension RevisionDiff {
       entry.causes = summary.causes(of: facts)
       entry.removedMachines = summary.removedMachines
     }
+    if let state = before.flatMap({ pairs.unread[ObjectIdentifier($0)] }) {
+      entry.causes = ["its file still exists, but is \(state)"]
+    }
     entry.acceptance = head.acceptance(of: ownFindings, in: after)
 
     let ifAllAreSuppressed = acceptance.marking(

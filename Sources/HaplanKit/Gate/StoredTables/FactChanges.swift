@@ -56,7 +56,7 @@ struct FactChanges {
   /// Returns whether a value that has changed contradicts the table. Learning something that a table omitted or
   /// called unknown contradicts nothing, unless it turns out to be an outage.
   private func isContradicted(_ key: Key) -> Bool {
-    let (old, new) = (oldValues[key], newValues[key])
+    let (old, new) = (oldValue(of: key), newValues[key])
 
     // A table makes no claim about a service that was added in a later release.
     if let service = key.figure.service, oldValues[Key(figure: .status(service))] == nil {
@@ -81,6 +81,14 @@ struct FactChanges {
       let confirmsUpperBound = new.map { old == "at most \($0)" } ?? false
       return !confirmsUpperBound
     }
+  }
+
+  /// Returns a recorded value. A service whose status is unknown has unknown tolerances, which are not recorded.
+  private func oldValue(of key: Key) -> String? {
+    guard case .tolerance(let service) = key.figure, oldValues[key] == nil else {
+      return oldValues[key]
+    }
+    return oldValues[Key(figure: .status(service))] == "unknown" ? "unknown" : nil
   }
 
   private func isWithinStatedRange(_ key: Key) -> Bool {
@@ -127,7 +135,7 @@ struct FactChanges {
 
   /// Returns a description such as `zones that can be lost: 1 → 0`, or `nil` if the table would read the same.
   private func text(for key: Key) -> String? {
-    let (old, new) = (oldValues[key], newValues[key])
+    let (old, new) = (oldValue(of: key), newValues[key])
     guard old != new else { return nil }
 
     func change(absent: String) -> String {
