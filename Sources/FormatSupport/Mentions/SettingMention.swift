@@ -140,7 +140,11 @@ private struct Assignment {
 
   private static func isCommentOrSearch(_ before: String) -> Bool {
     if before.drop(while: \.isWhitespace).hasPrefix("#") { return true }
-    if KeyTerms.words(of: before).first.map(proseKeys.contains) == true { return true }
+
+    let words = KeyTerms.words(of: before)
+    let isTaskName =
+      words.first == "name" && words.count > 1 && !before.contains(where: ",{".contains)
+    if isTaskName || words.first.map(proseKeys.contains) == true { return true }
 
     let command = before.split(omittingEmptySubsequences: false, whereSeparator: "|;&".contains)
       .last

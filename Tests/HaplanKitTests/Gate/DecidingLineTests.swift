@@ -150,6 +150,7 @@ import Testing
       "kubeadm.yaml",
       "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\nscheduler: {extraArgs: {leader-elect-lease-duration: ⟦30|15⟧s}}",
       fails: false),
+    edit("site.yml", "- name: Write the ⟦first|k3s cluster-init⟧ config", fails: false),
     edit("operator.yml", "args: [⟦|--leader-elect=true⟧]", fails: false),
   ])
   func `a deciding setting also counts when it is added`(_ row: GateRow) throws { try row.check() }
