@@ -67,15 +67,16 @@ package struct TopologyLines {
     if statement.isOtherSize(key) { return false }
 
     let isListed = statement.isEntry && (keys.first?.isList == true || statement.isListItem)
-    guard key.describesMachines || key.isCount || isListed else { return false }
+    guard isListed || statement.isAssignment && (key.describesMachines || key.isCount) else {
+      return false
+    }
 
     for above in keys {
       if above.names.contains(where: \.isAboutOtherSubject) { return false }
       if above.namesTopology { return true }
       if !above.names.isEmpty, !above.names.contains(where: \.isNeutral) { return false }
     }
-    let isNumberOfMachines =
-      key.isCount && (key.isNeutral || key.text == "for_each") && statement.isAssignment
+    let isNumberOfMachines = key.isCount && (key.isNeutral || key.text == "for_each")
     return isNumberOfMachines && (isAboutControlPlane || TopologyName(fileName).namesTopology)
   }
 

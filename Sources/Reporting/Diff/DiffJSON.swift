@@ -62,7 +62,9 @@ package enum DiffJSON {
       $0.optional("toGuard", .text, "The step that would guard the cluster.") {
         $0.blindSpot?.step.text
       }
-      $0.key("causes", .texts, "The changes to the config of a failing cluster.") { $0.causes }
+      $0.key("causes", .texts, "The changes to the config of a cluster with a regression.") {
+        $0.causes
+      }
       $0.key("files", .texts, "The files whose changes cause the worse figures.") { $0.files }
       $0.key("reasons", .texts, "The reasons that new suppressions give.") { $0.reasons }
       $0.key("notices", .texts, "Remarks on the change that do not make it fail.") { $0.notices }

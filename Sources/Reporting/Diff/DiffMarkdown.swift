@@ -7,14 +7,14 @@ package enum DiffMarkdown {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport) -> [UInt8] {
     var lines = ["## haplan: \(Markdown.escaped(report.summary))"]
-    for entry in report.entries {
-      if entry.isShown { lines += [""] + block(entry) }
-      if let blindSpot = entry.blindSpot { lines += [""] + block(blindSpot, of: entry.name) }
-    }
     for file in report.decidingFiles {
       lines +=
         ["", Markdown.escaped(file.heading.capitalizedFirst), ""]
         + file.lines.map { "    " + Visible.text($0) }
+    }
+    for entry in report.entries {
+      if entry.isShown { lines += [""] + block(entry) }
+      if let blindSpot = entry.blindSpot { lines += [""] + block(blindSpot, of: entry.name) }
     }
     for help in report.help {
       lines += ["", help.sentence(escapingName: Markdown.escaped)]

@@ -170,9 +170,9 @@ package struct DiffReport {
     package var notices: [String] = []
     /// The files whose changes cause the worse figures, relative to the sides.
     package var files: [String] = []
-    /// The changes to the config of a failing cluster, in phrases such as `load balancers 2 → 1`.
+    /// The changes to the config of a cluster with a regression, in phrases such as `load balancers 2 → 1`.
     package var causes: [String] = []
-    /// The machines that a failing cluster has lost, each with the path that had it.
+    /// The machines that such a cluster has lost, each with the path that had it.
     package var removedMachines: [String] = []
     /// The changed file that can hold a comment about the cluster, if there is one besides `.haplan.yaml`.
     package var fileForComment: String?

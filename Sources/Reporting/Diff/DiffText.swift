@@ -8,14 +8,16 @@ package enum DiffText {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport, on terminal: Terminal) -> [UInt8] {
     var lines: [String] = []
+    for file in report.decidingFiles {
+      lines += terminal.paragraph(file.heading) + file.lines.map { "  " + terminal.shown($0) }
+    }
     for entry in report.entries {
+      let hasBlock = entry.isShown || entry.blindSpot != nil
+      if hasBlock, lines.last?.isEmpty == false { lines.append("") }
       if entry.isShown { lines += block(entry, terminal) + [""] }
       if let blindSpot = entry.blindSpot {
         lines += block(blindSpot, of: entry.name, terminal) + [""]
       }
-    }
-    for file in report.decidingFiles {
-      lines += terminal.paragraph(file.heading) + file.lines.map { "  " + terminal.shown($0) }
     }
     for help in report.help {
       lines += terminal.paragraph(help.sentence()) + help.lines.map { "  " + terminal.shown($0) }

@@ -54,7 +54,7 @@ package struct ClusterParts: Sendable {
   private func domainChanges(since old: ClusterParts) -> [String] {
     let levels = Set(old.domains.keys).union(domains.keys).filter { old.domains[$0] != domains[$0] }
     return levels.sorted().map { level in
-      let counts = [old, self].map { $0.domains[level].map { String($0) } ?? "not stated" }
+      let counts = [old, self].map { $0.domains[level].map { String($0) } ?? "unknown" }
       return "\(Words.plural(DomainType(level).noun)) \(counts[0]) → \(counts[1])"
     }
   }

@@ -63,7 +63,8 @@ struct Diff: ClusterCommand {
     let ends = try rev.map { try Revision.ends(of: $0) }
     let (base, head) = try ends.map { try sides(of: $0, request) } ?? sides(request)
     // One empty side means added or removed clusters, but two leave nothing to compare.
-    if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
+    let hasConfig = [base, head].contains { $0.reading.fileCount + $0.reading.unchecked.count > 0 }
+    if !hasConfig, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }
     let report = RevisionDiff.report(
@@ -100,6 +101,7 @@ struct Diff: ClusterCommand {
     let paths = request.options.paths
     let isBaseLive = paths.map { PathName.liveContext(of: $0) != nil } == [true, false]
     var shown: Set<String> = []
+    var hasUnevaluatedFile = false
     func side(_ path: String?, isHead: Bool) throws -> RevisionDiff.Side {
       var request = request
       request.options.paths = path.map { [$0] } ?? []
@@ -108,6 +110,9 @@ struct Diff: ClusterCommand {
       let options = isHead ? try withBaseline(request.options) : request.options
 
       let reading = Reading.read(request.options)
+      // A file that haplan cannot evaluate is still compared by its lines.
+      if !reading.unchecked.isEmpty { hasUnevaluatedFile = true }
+      if hasUnevaluatedFile { request.options.allowsEmpty = true }
       let prefix = path.map { $0.hasSuffix("/") ? $0 : $0 + "/" } ?? "./"
       try request.requireInputs(reading) { shown.insert($0.replacing(prefix, with: "")).inserted }
       return RevisionDiff.Side(reading, options: options, root: path ?? ".")

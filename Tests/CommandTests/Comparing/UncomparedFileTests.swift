@@ -40,6 +40,17 @@ import Testing
     #expect(try diff("--strict") { _ in files(isNew: false) }.status == 0)
   }
 
+  @Test func `a repository with only patches is compared by their lines`() throws {
+    let result = try diff { isNew in
+      let vip = isNew ? "" : "        vip: {ip: 10.6.0.10}\n"
+      return [
+        "patches/controlplane.yaml":
+          "machine:\n  network:\n    interfaces:\n      - interface: eth0\n" + vip
+      ]
+    }
+    #expect(result.status == 1 && result.stdout.contains("- vip: {ip: 10.6.0.10}"), "\(result)")
+  }
+
   @Test func `a comment in such a file is no change`() throws {
     let result = try diff("--strict") { isNew in
       terraform(isNew: false).mapValues { $0 + (isNew ? "# note\n" : "") }
@@ -57,13 +68,14 @@ import Testing
       ]
     }
     let expected = """
+      cannot compare vms.tf, which may decide the control plane:
+        - count = 3
+        + count = 2
+
       ? shop: not guarded: no file that haplan reads gives its number of nodes
           Not compared  vms.tf
           Next          compare the output of `terraform show -json`
 
-      cannot compare vms.tf, which may decide the control plane:
-        - count = 3
-        + count = 2
       If this is harmless, add `# haplan: ignore[regression] REASON` above that line.
       failed: 1 change could not be compared
 

@@ -79,6 +79,10 @@ import Testing
     edit(
       "Vagrantfile", "# The ⟦masters|nodes⟧\nmaster.vm.box = \"debian/⟦bookworm|trixie⟧\"",
       fails: false),
+    edit(
+      "Vagrantfile",
+      "config.vm.define \"master-1\" do |n|\n  n.vm.provider { v.memory = ⟦2|4⟧048 }\nend",
+      fails: false),
     edit("prod.tfvars", "control_plane_size = \"⟦small|large⟧\"", fails: false),
     edit("patches/app.yaml", "kind: Deployment\nspec:\n  replicas: ⟦3|1⟧", fails: false),
     edit("patches/pools.yaml", "pools:\n  - role: worker\n    count: ⟦3|1⟧", fails: false),

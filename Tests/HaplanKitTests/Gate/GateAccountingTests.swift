@@ -104,7 +104,7 @@ import Testing
     change(.kubespray, says: ["(worse): --leader-elect-lease-duration 15s → 90s"]) {
       $0.lease = "90s"
     },
-    change(.spec, says: ["zones 3 → not stated"]) { $0.hasZones = false },
+    change(.spec, says: ["zones 3 → unknown"]) { $0.hasZones = false },
     change(.spec, says: ["(worse): profile standard → lab"]) { $0.policy["profile"] = "lab" },
     GateRow(
       "one of two load balancers", units, units.filter { !$0.key.hasPrefix("lb/lb2/") },

@@ -101,6 +101,11 @@ import Testing
       fails: true,
       says: ["lease 15s → 1m"]),
     GateRow(
+      "an outage", spec("zones: {a: 1, b: 1, c: 1}"),
+      spec(
+        "zones: {a: 1, b: 1, c: 1}, apiServer: {flags: {etcd-servers: 'https://10.9.9.9:2379'}}"),
+      fails: true, omits: ["→ unknown"]),
+    GateRow(
       "the same limit", requiring("controllerTakeover: 60s, survive: [2 nodes]"),
       requiring("controllerTakeover: 60s"),
       fails: true, omits: ["failover limit"]),

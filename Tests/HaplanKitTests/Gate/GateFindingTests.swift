@@ -129,6 +129,12 @@ import Testing
       },
       withBalancer(nodes: 3), fails: false),
     GateRow(
+      "more nodes, and a single load balancer that loses its suppression",
+      withBalancer(nodes: 3, balancers: 1).mapValues {
+        "# haplan: ignore-file[lb-single-instance] for now\n" + $0
+      },
+      withBalancer(nodes: 5), fails: true),
+    GateRow(
       "more nodes, and a single load balancer that is new", stacked("count: 1"),
       withBalancer(nodes: 3), fails: true),
     GateRow(
@@ -228,6 +234,11 @@ import Testing
     GateRow(
       "a repair and a cut that loses nothing", .inventory(nodes: 4) + broken,
       .inventory(nodes: 3) + repaired, fails: false),
+    GateRow(
+      "a cut in the repaired file itself",
+      .inventory(nodes: 5).mapValues { $0 + "[web\n" } + ["group_vars/all.yml": "banner: a\n"],
+      .inventory(nodes: 3) + ["group_vars/all.yml": "banner: b\n"], fails: false,
+      says: ["not compared: hosts.ini"]),
     GateRow(
       "a repair and growth with a warning", .inventory(nodes: 3) + broken,
       .inventory(nodes: 4) + repaired, fails: false),

@@ -66,10 +66,8 @@ import Testing
       "loadBalancers: [{name: api, kind: cloud}]", more)
   }
 
-  private static func election(_ timeout: Int) -> Files {
-    .spec(
-      "controlPlane: {count: 3}", "etcd: {topology: stacked, flags: {election-timeout: \(timeout)}}"
-    )
+  private static func retry(_ period: String) -> Files {
+    lease(period).mapValues { $0.replacing("lease-duration", with: "retry-period") }
   }
 
   private static func rate(_ share: String) -> Files {
@@ -100,8 +98,8 @@ import Testing
     (rate("0.001"), rate("0.01"), false, ["availability: 99.9"], ["etcd quorum"]),
     (rate("0.001"), rate("0.0010001"), false, [], ["availability"]),
     (rate("0.001"), rate("0.0010001"), true, ["availability: "], []),
-    (election(1000), election(1010), true, ["etcd election"], []),
-    (election(1000), election(1010), false, [], ["election"]),
+    (retry("1900ms"), retry("1950ms"), true, ["failover of the scheduler"], []),
+    (retry("1900ms"), retry("1950ms"), false, [], ["failover"]),
     (lease("15s"), lease("5s"), false, ["status: up → down"], []),
     (uncounted, zones(""), false, [], ["cluster"]),
     (

@@ -103,7 +103,7 @@ struct ChangeSummary {
   }
 
   private func policyChanges(among facts: [DiffReport.Fact]) -> [String] {
-    facts.filter(\.isRegression).compactMap { fact in
+    facts.filter { $0.direction == .worse }.compactMap { fact in
       switch fact.metric {
       case .profile, .rules, .limit, .requirement: fact.phrase
       case .nodesFound where before.stated.provisionedNodes != after.stated.provisionedNodes:

@@ -53,7 +53,8 @@ extension RevisionDiff {
     entry.notices = changes.notices
     entry.files = files(behind: facts, from: before, to: after)
     entry.fileForComment = fileForComment(from: before, to: after, causes: entry.files)
-    if entry.isWorse, let before, let after {
+    let hasLoss = entry.isWorse || facts.contains(where: \.isAccepted) || !accepted.isEmpty
+    if hasLoss, let before, let after {
       let summary = ChangeSummary(from: before, to: after, in: self)
       entry.causes = summary.causes(of: facts)
       entry.removedMachines = summary.removedMachines
