@@ -83,6 +83,8 @@ import Testing
     (["20s", "30s"], "unsafe: 30s 10s 2s"),
     (["20s", "-", "-"], "unsafe: 15s 10s 2s"),
     (["20s", "30s 20s", "20s"], "none"),
+    (["20s", "24s 19s", "20s"], "unsafe: 24s 10s 2s, 24s 19s 2s"),
+    (["20s", "25s 19s", "20s"], "none"),
     (["30s", "30s", "-"], "none"),
 
     // An unresolved lease, shown as 0s, is not overwritten.

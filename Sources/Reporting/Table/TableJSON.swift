@@ -28,7 +28,6 @@ package enum TableJSON {
         RequirementResult.all(of: $0)
       }
       $0.key("conditions", .conditions) { $0.cluster.conditions }
-      $0.key("parts", .parts) { ClusterParts($0.cluster) }
       $0.key("etcd", .etcd) { EtcdFacts($0.cluster) }
       $0.key("services", services, "The services.") { $0 }
       $0.optional("now", .present) { $0.now }
@@ -47,6 +46,7 @@ package enum TableJSON {
             $0.key("location", .location(in: files)) { $0.span }
           }), "The facts that are missing from the input."
       ) { $0.unknowns }
+      $0.key("parts", .parts) { ClusterParts($0.cluster) }
     }
   }
 

@@ -43,7 +43,7 @@ import Testing
       keys(text, indent: 6)
         == [
           "name", "verdict", "summary", "requirements", "conditions", "etcd", "services", "timings",
-          "unknown",
+          "unknown", "parts",
         ])
     #expect(
       Array(keys(text, indent: 10).prefix(6))

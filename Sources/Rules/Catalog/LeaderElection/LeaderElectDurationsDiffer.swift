@@ -79,12 +79,18 @@ struct LeaderElectDurationsDiffer: Rule {
     return lease > 0
   }
 
-  /// Returns a fix that applies the majority's lease duration to all replicas, or else the longest.
+  /// Returns a fix that applies the majority's lease duration to all replicas, or else the longest if that is less than
+  /// 5s more.
   private func fixAligningLeases(of elections: [LeaderElection], _ view: ClusterView) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
-    return [leases.majority, leases.max()].compactMap(\.self).uniqued.firstResult {
-      fix(setting: $0, on: elections, view)
-    }
+    guard let longest = leases.max() else { return nil }
+
+    let usual = leases.majority ?? longest
+    if let fix = fix(setting: usual, on: elections, view) { return fix }
+
+    // One replica's needs must not slow down the failover of the others by much.
+    let isSlightlyLonger = usual < longest && longest - usual < 5 * LeaseTimings.second
+    return isSlightlyLonger ? fix(setting: longest, on: elections, view) : nil
   }
 
   /// Returns `nil` if a replica to change lacks the flag, has unknown timings, or needs a longer lease.
