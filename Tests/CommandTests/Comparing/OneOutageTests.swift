@@ -105,9 +105,15 @@ import Testing
     #expect(!result.stdout.contains("not there"))
   }
 
+  @Test func `a laxer fail-on fails`() throws {
+    try commit(Self.sound, thenWrite: Self.sound)
+    try directory.write(".haplan.yaml", "fail-on: never\n")
+    let result = try run("diff --rev HEAD")
+    #expect(result.status == 1 && result.stdout.contains("fail-on: error → never"))
+  }
+
   @Test(arguments: [
     ("ignore: [requirements]", "rules (requirements): on → off"),
-    ("fail-on: never", "fail-on: error → never"),
     ("severity: {quorum: note}", "severity of quorum: default → note"),
   ])
   func `a change that turns rules off is mentioned`(setting: String, line: String) throws {

@@ -149,6 +149,14 @@ import Testing
       .inventory(nodes: 5) + terraform("terraform", count: "var.size - 1"), fails: false,
       omits: ["not compared"]),
     GateRow(
+      "a superseded root whose count grows",
+      .inventory(nodes: 3) + terraform("terraform", count: "3"),
+      .inventory(nodes: 3) + terraform("terraform", count: "5"), fails: false),
+    GateRow(
+      "a superseded root whose count is no longer evaluated",
+      .inventory(nodes: 3) + terraform("terraform", count: "3"),
+      .inventory(nodes: 3) + terraform("terraform", count: "var.size - 3"), fails: true),
+    GateRow(
       "a superseded root whose count drops",
       .inventory(nodes: 3) + terraform("terraform", count: "3"),
       .inventory(nodes: 3) + terraform("terraform", count: "1"), fails: true,

@@ -1,3 +1,4 @@
+internal import ClusterAssembly
 internal import ClusterModel
 internal import Reporting
 internal import Syntax
@@ -42,11 +43,20 @@ extension RevisionDiff.Side {
       return .editSpec([.nodeCount(1)], path: displayPath(relativePath(path)), hasHeader: hasHeader)
     }
 
-    // Without `sources`, a spec beside the config would be a second cluster.
-    let paths = reading.inputs.filter {
+    // Without `sources`, a spec beside the config would be a second cluster. So would a file that the config overrides.
+    let ownPaths = reading.inputs.filter {
       !$0.documents.isEmpty && cluster.files.contains($0.file.id)
     }.map(\.file.path)
-    let directory = PathName.common(paths.map { PathName.directory(of: $0) ?? "." })
+    let overridden = reading.exclusions.filter {
+      $0.disposition.rule == .inactive && $0.disposition.supersededBy.map(ownPaths.contains) == true
+    }
+    let paths = (ownPaths + overridden.map(\.path)).uniqued
+
+    // The kubelet and Ansible read every file in their directories, and would take the spec for one of theirs.
+    let common = PathName.common(paths.map { PathName.directory(of: $0) ?? "." })
+    let isReadWhole =
+      common.hasSuffix("kubernetes/manifests") || PathName.base(common) == "inventory"
+    let directory = isReadWhole && common != root ? PathName.directory(of: common) ?? "." : common
     let prefix = paths.allSatisfy { $0.hasPrefix(directory + "/") } ? directory + "/" : ""
     let isTaken = reading.files.contains { $0.path == prefix + "cluster.yaml" }
     let spec = prefix + (isTaken ? "haplan-cluster.yaml" : "cluster.yaml")

@@ -17,8 +17,13 @@ struct DecidingChanges {
 
   init(in diff: RevisionDiff, uncompared: UncomparedFiles) {
     self.diff = diff
-    base = UnevaluatedLines(of: diff.base, uncompared: uncompared)
-    head = UnevaluatedLines(of: diff.head, uncompared: uncompared)
+
+    // Terraform's count is compared beside an inventory, as long as the head still has one that haplan evaluates.
+    let comparesCounts = diff.pairs.pairs.allSatisfy { _, before, after in
+      before?.stated.provisionedNodes == nil || after?.stated.provisionedNodes != nil
+    }
+    base = UnevaluatedLines(of: diff.base, uncompared: uncompared, comparesCounts: comparesCounts)
+    head = UnevaluatedLines(of: diff.head, uncompared: uncompared, comparesCounts: comparesCounts)
   }
 
   /// One change for each run of changed lines that has a deciding one.

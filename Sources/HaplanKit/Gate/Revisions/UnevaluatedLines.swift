@@ -13,7 +13,7 @@ struct UnevaluatedLines {
     let settings: Set<Int>
     /// The lines that name the control plane; `nil` if the file is compared, or cannot create machines.
     let topology: TopologyLines?
-    /// The lines that a cluster has one of its nodes from.
+    /// The lines that give nodes or their number, and are compared.
     let compared: Set<Int>
 
     func isDeciding(_ line: Int) -> Bool {
@@ -25,12 +25,21 @@ struct UnevaluatedLines {
   private let uncomparedPaths: Set<String>
   private let readings: [FileID: FileReading]
   private let usedFiles: Set<FileID>
+  /// The places at which Terraform defines a number of control-plane machines that is compared.
+  private let comparedCounts: [Span]
 
-  init(of side: RevisionDiff.Side, uncompared: UncomparedFiles) {
+  init(of side: RevisionDiff.Side, uncompared: UncomparedFiles, comparesCounts: Bool) {
     self.side = side
     uncomparedPaths = Set(uncompared.paths)
     readings = Dictionary(side.reading.inputs.map { ($0.file.id, $0) }) { first, _ in first }
     usedFiles = Set(side.reading.models.flatMap(side.files))
+
+    let hasCount =
+      comparesCounts && side.reading.models.contains { $0.stated.provisionedNodes != nil }
+    let provisioners = side.reading.exclusions.filter {
+      hasCount && $0.disposition.rule == .terraformCount
+    }
+    comparedCounts = provisioners.flatMap(\.documents).compactMap(\.part.nodesStatedAt)
   }
 
   /// Returns the file at a relative path, or `nil` if the side has none.
@@ -46,11 +55,23 @@ struct UnevaluatedLines {
     let models = side.reading.models
     let unread = models.flatMap(\.stated.unreadSettings).map(\.span).filter { $0.file == file.id }
     let settings = unread + mentions(in: file, isListed: isListed)
+    let nodes = lines(of: models.flatMap(\.controlPlaneNodes).filter { !$0.isUnnamed }.map(\.span))
+    let counts = lines(of: comparedCounts).flatMap {
+      [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
+    }
     return File(
       source: file, settingNames: settings, settings: lines(of: settings),
       topology: isListed || mayCreateMachines(file)
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
-      compared: lines(of: models.flatMap(\.controlPlaneNodes).filter { !$0.isUnnamed }.map(\.span)))
+      compared: nodes.union(counts))
+  }
+
+  /// Returns the line that gives the number of a Terraform resource, or the default of a variable.
+  private static func lineOfCount(inBlockAt start: Int, of file: SourceFile) -> Int? {
+    let block = file.lines.map(file.text).enumerated().dropFirst(start).prefix {
+      !$0.element.hasPrefix("}")
+    }
+    return block.first { $0.element.contains(/^ {0,4}(count|for_each|default) *=/) }?.offset
   }
 
   /// Returns the deciding settings of a file that no cluster uses. They count even if `.haplan.yaml` states a value.
