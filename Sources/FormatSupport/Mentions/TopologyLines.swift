@@ -123,8 +123,9 @@ package struct TopologyLines {
   package static func harmlessWords(in line: String) -> [String] {
     let statement = Statement(line)
     let words = line.split(whereSeparator: " \t\"',;{}[]()|\\=".contains).map(String.init)
-    let isPlainList = !statement.value.contains(where: "=:@$`".contains)
-    if statement.isAssignment, isPlainList, statement.names[0].namesTopology { return words }
+    if statement.isAssignment, statement.hasPlainValue, statement.names[0].namesTopology {
+      return words
+    }
 
     return words.filter { word in
       IndentedText.names(in: word).allSatisfy { name in
@@ -149,6 +150,16 @@ package struct TopologyLines {
 
     /// The text after the key.
     var value: String { String(text.drop { $0 != "=" && $0 != ":" }.dropFirst().trimmed) }
+
+    /// Whether the value is one word, string or list, without a command or credentials in it or after it.
+    var hasPlainValue: Bool {
+      guard !value.contains(where: "=:@$`;&|".contains) else { return false }
+      let closers: [Character: Character] = ["\"": "\"", "'": "'", "[": "]", "(": ")"]
+      guard let closer = value.first.flatMap({ closers[$0] }) else {
+        return !value.contains(where: \.isWhitespace)
+      }
+      return value.dropFirst().drop { $0 != closer }.count == 1
+    }
 
     var isListItem: Bool { text.hasPrefix("- ") }
 

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a key, a variable or a host name says about the machines of a control plane.
+/// The meaning of a key, a variable or a host name for the machines of a control plane.
 struct TopologyName {
   let text: String
   /// The words in lowercase, with their meaning if they have one.

@@ -178,6 +178,12 @@ import Testing
       "a comment in .haplan.yaml", cluster + ["create.sh": "MASTERS=3\n"],
       cluster + .policy(comment), fails: false),
     GateRow(
+      "a comment in another directory's .haplan.yaml",
+      .inventory(nodes: 3, at: "a/hosts.ini") + ["b/up.sh": "MASTERS=3\n"],
+      .inventory(nodes: 3, at: "a/hosts.ini") + [
+        "b/up.sh": "MASTERS=1\n", "a/.haplan.yaml": comment + "\n",
+      ], fails: true),
+    GateRow(
       "a renamed file", cluster + ["create.sh": "MASTERS=3\nA=1\n"],
       cluster + ["up.sh": "MASTERS=3\nA=2\n"], fails: false),
     GateRow(
@@ -202,6 +208,8 @@ import Testing
     "join master-⟦1|2⟧ hunter2", "join --token hunter2 master-⟦1|2⟧",
     "MASTER_IP=10.0.0.⟦1|2⟧ PW=hunter2 ./join",
     "MASTERS=\"root:hunter2@m⟦1|2⟧\"", "login master⟦1|2⟧:hunter2", "MASTERS=⟦3|1⟧ # hunter2",
+    "MASTERS=\"m1⟦ m2|⟧\"; join hunter2", "MASTERS=⟦3|1⟧ ./join hunter2",
+    "MASTERS=\"m1⟦ m2|⟧\" join \"hunter2\"",
   ])
   func `a printed line shows no secret`(line: String) throws {
     try Self.edit("create.sh", line, fails: true, omits: ["hunter2"]).check()

@@ -122,9 +122,9 @@ import Testing
 
   @Test func `a path outside the repository leads to the disk`() throws {
     try directory.write(
-      "shared/inventory/hosts.ini", "[kube_control_plane]\nm1\nm2\nm3\n[etcd]\nm1\nm2\nm3\n")
+      "common/inventory/hosts.ini", "[kube_control_plane]\nm1\nm2\nm3\n[etcd]\nm1\nm2\nm3\n")
     try directory.write(
-      "origin/prod/cluster.yaml", "name: prod\nsources: [../../shared/inventory]\n")
+      "origin/prod/cluster.yaml", "name: prod\nsources: [../../common/inventory]\n")
     try shell("cd origin && git add -A && git commit -qm prod && ln -s origin ../linked")
     #expect(try sizes(at: "HEAD", in: "linked", below: "prod") == ["prod": 3])
   }

@@ -5,7 +5,7 @@ internal import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// What became of a cluster of the base that has no counterpart in the head. Only deleting it is a removal.
+/// The outcome for a cluster of the base that has no counterpart in the head. Only deleting it is a removal.
 enum ClusterFate {
   /// Everything that gave its machines is deleted.
   case deleted

@@ -34,18 +34,32 @@ struct DecidingChanges {
     }
     // A line that turns up in a new file has only moved.
     let moved = Set(edits.filter { $0.old == nil }.flatMap(\.addedTexts))
-    let configReason = Acceptance.addedRegressionComments(
-      from: diff.base.configurationFiles(), to: diff.head.configurationFiles()
-    ).first?.reason
 
     return edits.flatMap { edit in
       edit.decidingHunks(besides: moved, isCopy: isCopy).map { hunk in
         DiffReport.DecidingChange(
           path: diff.head.displayPath(edit.path), removed: hunk.removed, added: hunk.added,
           canHoldComment: edit.new != nil && !edit.path.hasSuffix(".json"),
-          reason: hunk.reason ?? configReason)
+          reason: hunk.reason ?? reasonInConfig(for: edit.path))
       }
     }
+  }
+
+  /// Returns the reason in a comment that the change adds to a `.haplan.yaml` above a file.
+  private func reasonInConfig(for path: Substring) -> String? {
+    func configs(of side: RevisionDiff.Side) -> [SourceFile] {
+      side.configurationFiles().filter { config in
+        // A config outside the side is above all of its files.
+        let relative = side.relativePath(of: config)
+        let isOutside =
+          relative.hasPrefix("/") || relative.hasPrefix("../")
+          || side.root != "." && relative == config.path
+        return isOutside || path.hasPrefix(relative.dropLast(config.name.count))
+      }
+    }
+    return Acceptance.addedRegressionComments(
+      from: configs(of: diff.base), to: configs(of: diff.head)
+    ).first?.reason
   }
 
   /// Returns whether a file that only one side has is a duplicate of one that the other side has.

@@ -97,7 +97,7 @@ struct FileEdit {
     let map = LineMap(file.bytes)
     let added = Acceptance.addedRegressionComments(
       from: [old?.source].compactMap(\.self), to: [file])
-    // Of two comments with the same wording, the one among the changed lines is the new one.
+    // If two comments have the same wording, the new one is among the changed lines.
     let candidates = Acceptance.addedRegressionComments(from: [], to: [file]).filter { comment in
       added.contains { $0.reason == comment.reason }
     }
