@@ -187,6 +187,8 @@ extension System {
       return false
     #else
       let setLease: Int32 = 1024
+      // Linux sends SIGIO to a lease's holder when another process opens the file, which would end haplan.
+      signal(SIGIO, SIG_IGN)
       return fcntl(descriptor, setLease, Int32(F_RDLCK)) != 0 && errno == EAGAIN
     #endif
   }
