@@ -27,6 +27,9 @@ struct EditSet {
     return true
   }
 
+  /// Adds an edit that comes after all others in its file.
+  mutating func append(_ edit: TextEdit, path: String) { byPath[path, default: []].append(edit) }
+
   /// Returns the contents of a file with its edits applied.
   func apply(to bytes: [UInt8], path: String) -> [UInt8] {
     guard let edits = byPath[path] else { return bytes }
@@ -72,6 +75,33 @@ struct EditSet {
       }
     }
 
+    /// Returns the offset that a byte has after the edits, or `nil` if they replace it.
+    func offset(after offset: Int) -> Int? {
+      let index = edits.partitioningIndex { $0.span.end > offset }
+      return index < edits.count && edits[index].span.start <= offset ? nil : offset + shifts[index]
+    }
+
+    /// Returns the edit whose new text overlaps or touches a range of the edited file, with the offset of that text.
+    func edit(writing range: Range<Int>) -> (edit: TextEdit, start: Int)? {
+      let index = edits.indices.partitioningIndex {
+        Int(edits[$0].span.end) + shifts[$0 + 1] >= range.lowerBound
+      }
+      guard index < edits.count else { return nil }
+
+      let start = Int(edits[index].span.start) + shifts[index]
+      return start <= range.upperBound ? (edits[index], start) : nil
+    }
+
+    /// Returns whether the edits wrote or removed text in a range of the edited file, or at one of its ends.
+    func isWritten(at range: Range<Int>) -> Bool { edit(writing: range) != nil }
+
+    /// Returns the offset that a byte of the edited file had before, if no edit wrote it.
+    func offset(before offset: Int) -> Int {
+      offset
+        - shifts[
+          edits.indices.partitioningIndex { Int(edits[$0].span.end) + shifts[$0 + 1] > offset }]
+    }
+
     /// Returns the position of a range after the edits, including the text that they write at it.
     func range(after range: Range<Int>) -> Range<Int> {
       // Widen the range to cover the edits that touch it.
@@ -91,9 +121,9 @@ extension TextEdit {
   fileprivate func isInsertion(at offset: Int) -> Bool { span.range.isEmpty && span.end == offset }
 }
 
-extension [TextEdit] {
-  /// Returns the index of the first edit that meets a condition, which all later edits must meet too.
-  fileprivate func partitioningIndex(where isPast: (TextEdit) -> Bool) -> Int {
+extension RandomAccessCollection where Index == Int {
+  /// Returns the index of the first element that meets a condition, which all later ones must meet too.
+  fileprivate func partitioningIndex(where isPast: (Element) -> Bool) -> Int {
     var low = 0
     var high = count
     while low < high {

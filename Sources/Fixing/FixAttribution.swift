@@ -36,7 +36,8 @@ package struct FixAttribution {
     assignSharedFixes(toFindingsNotIn: remaining)
     for entry in uncovered { assign(uncovered: entry) }
     // If the run does something other than the rule's own fix, the help must describe the run.
-    for index in findings.indices where findings[index].followsPlan {
+    for index in findings.indices
+    where findings[index].followsPlan && findings[index].checklist == nil {
       findings[index].help = findings[index].plannedFix?.title
     }
   }

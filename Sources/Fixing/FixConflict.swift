@@ -36,7 +36,9 @@ struct FixConflict {
   let reason: String
   /// The proposal that causes the effect, if that is clear without trying them one at a time.
   var culprit: Proposal.Identity?
-  /// The error that the batch causes, if that is the effect. A later fix may still resolve it.
+  /// Another fix for the culprit's findings, which may avoid the effect.
+  var replacement: Finding.FixEdits?
+  /// The error or warning that the batch causes, if that is the effect. A later fix may still resolve it.
   var newError: NewError?
 
   /// The parts of an error that stay the same while its file is edited.
@@ -46,7 +48,7 @@ struct FixConflict {
     let cluster: String?
 
     static func all(in report: CheckReport) -> [NewError] {
-      report.findings.filter { $0.severity == .error }.map {
+      report.findings.filter { $0.severity > .note }.map {
         NewError(rule: $0.rule, path: locate($0, in: report).key.path, cluster: $0.cluster)
       }
     }
@@ -151,16 +153,28 @@ struct FixConflict {
       places(of: $0, in: after)
     }
 
-    return batch.flatMap(\.findings).compactMap { finding in
-      let remaining = remainingByCluster[finding.cluster] ?? [:]
-      let (key, place) = locate(finding, in: before)
-      let movedPlace = place.moved(by: positions[key.path])
-      guard remaining[key, default: []].contains(where: movedPlace.matches) else { return nil }
-      return FixConflict(path: key.path, reason: "the fix would not resolve the finding")
+    // A prerequisite leaves its finding, which must then offer the next one.
+    let (prerequisites, others) = (
+      batch.filter(\.isPrerequisite), batch.filter { !$0.isPrerequisite }
+    )
+    let repeated = prerequisites.filter { proposal in
+      after.findings.contains {
+        $0.cluster == proposal.cluster && $0.checklist == proposal.findings[0].checklist
+      }
     }
+    return repeated.map {
+      FixConflict(path: $0.identity.path, reason: "another setting would override the edit")
+    }
+      + others.flatMap(\.findings).compactMap { finding in
+        let remaining = remainingByCluster[finding.cluster] ?? [:]
+        let (key, place) = locate(finding, in: before)
+        let movedPlace = place.moved(by: positions[key.path])
+        guard remaining[key, default: []].contains(where: movedPlace.matches) else { return nil }
+        return FixConflict(path: key.path, reason: "the fix would not resolve the finding")
+      }
   }
 
-  /// Returns a conflict for each error that was not reported before the batch.
+  /// Returns a conflict for each error or warning that was not reported before the batch.
   private static func newErrors(
     of batch: [Proposal], before: CheckReport, after: CheckReport,
     positions: [String: EditSet.Positions]
@@ -184,14 +198,25 @@ struct FixConflict {
         && batch.flatMap(\.findings).contains { $0.stopsComponent && $0.cluster == error.cluster }
     }
 
+    // A fix may turn an error into a milder fault of its kind, as from no health check to one that only connects.
+    // The report after the fix has that warning.
+    func isMilderForm(_ warning: Finding) -> Bool {
+      batch.flatMap(\.findings).contains {
+        $0.severity > warning.severity && $0.category == warning.category
+          && $0.cluster == warning.cluster
+      }
+    }
+
     func isKnownByRule(_ error: Finding, before edit: TopologyEdit) -> Bool {
       oldErrors.contains([error.cluster, error.rule])
         || !error.rulesOutChange(to: Assessment(edit.improvement.original))
     }
 
-    // A value that a fix makes up is an error on purpose, until the user replaces it.
-    let errors = after.findings.errorsBesidesMadeUpValues
-    return errors.compactMap { error in
+    // A value that a fix makes up is reported on purpose, until the user replaces it.
+    let warnings = after.findings.filter {
+      $0.severity == .warning && !Catalog.rulesOfMadeUpValues.contains($0.rule)
+    }
+    return (after.findings.errorsBesidesMadeUpValues + warnings).compactMap { error in
       let (key, place) = locate(error, in: after)
       let topologyProposal = topologyProposals[error.cluster]?.first
       // A change of topology moves and rewords a cluster's errors, so only their rules are compared.
@@ -202,12 +227,13 @@ struct FixConflict {
       let wasUnmet =
         error.rule == Catalog.unprovenRequirement.name
         && oldErrors.contains([error.cluster, Catalog.unmetRequirement.name])
-      if isKnown || wasUnmet || isRevealedByRepair(error) { return nil }
+      if isKnown || wasUnmet || isRevealedByRepair(error) || isMilderForm(error) { return nil }
 
       // A stray argument may be a secret, which its message would quote.
       let detail = key.rule == Catalog.refusedArgument.name ? "" : " \(place.message)"
       return FixConflict(
-        path: key.path, reason: "the fix would cause error[\(key.rule)]\(detail)",
+        path: key.path,
+        reason: "the fix would cause \(error.severity.rawValue)[\(key.rule)]\(detail)",
         culprit: topologyProposal?.identity,
         newError: NewError(rule: key.rule, path: key.path, cluster: error.cluster))
     }

@@ -10,8 +10,9 @@ extension FixResult {
   /// The clusters whose files changed.
   package var changedClusters: [Cluster] {
     let paths = Set(changes.map(\.path))
+    let filesOfCluster = reading.filesWithCompanions()
     return reading.describedClusters.filter { cluster in
-      cluster.files.contains { paths.contains(reading.file($0)?.path ?? "") }
+      filesOfCluster(cluster).contains { paths.contains(reading.file($0)?.path ?? "") }
     }
   }
 
@@ -44,7 +45,18 @@ extension FixResult {
     let implied = topologyChanges.flatMap { change in
       change.followUps.map { FixText.Task(place: change.path, text: $0) }
     }
-    return remainingFindings + copiedPlaceholders + backendTasks + implied
+    return remainingFindings + copiedPlaceholders + backendTasks + implied + templateTasks
+  }
+
+  /// A task for each edited Cluster API template.
+  package var templateTasks: [FixText.Task] {
+    changes.flatMap { change -> [FixText.Task] in
+      guard let file = reading.files.first(where: { $0.path == change.path }) else { return [] }
+      return reading.stepsForTemplates(changedBy: UnifiedDiff.edits(of: file, to: change.before))
+        .map {
+          task($0.value, at: $0.span)
+        }
+    }
   }
 
   /// The made-up values that a fix copied into another tool's config, where no rule looks for them.
@@ -128,6 +140,14 @@ extension FixResult {
     // A requirement that depends on placeholders needs no step besides replacing them.
     if Catalog.rulesOfMadeUpValues.contains(finding.rule), !placeholders.isEmpty {
       return tasks(replacing: placeholders.uniqued(by: \.value), index: index)
+    }
+
+    if let checklist = finding.checklist {
+      let skipped = obstacle.map { " (skipped: \($0.text))" } ?? ""
+      var task = task("\(checklist.introduction)\(skipped):", at: finding.span)
+      task.checklist = checklist
+      if case .unsafe = obstacle { task.isFixable = true }
+      return [task]
     }
 
     // A suggestion is never applied, so it is not reported as skipped.

@@ -42,58 +42,86 @@ package struct FixVerifier {
     }.uniqued(by: \.fix.edits)
     if offers.isEmpty { return findings }
 
-    let remarks = remarks(on: offers)
-    if remarks.isEmpty { return findings }
+    let objections = objectionsByEdits(to: offers)
+    if objections.isEmpty { return findings }
 
     return findings.map { finding in
       var result = finding
       for fix in finding.untriedFixes {
-        guard let remark = remarks[fix.edits] else { continue }
-        result.withdraw(fix, remark: remark)
+        switch objections[fix.edits] {
+        case .rejected(let remark): result.withdraw(fix, remark: remark)
+        case .replaced(let other): result.fixes = result.fixes.map { $0 == fix ? other : $0 }
+        case nil: break
+        }
       }
       return result
     }
   }
 
-  /// Returns whether `Fixer` accepts one fix without any other, as an editor applies it.
-  package func accepts(_ fix: Finding.FixEdits, for finding: Finding) -> Bool {
-    objections(to: [(finding, fix)]).isEmpty
+  /// Returns a fix as `Fixer` would apply it without any other, as an editor does; `nil` if it would not.
+  package func verified(_ fix: Finding.FixEdits, for finding: Finding) -> Finding.FixEdits? {
+    switch objections(to: [(finding, fix)]).values.first {
+    case .rejected: nil
+    case .replaced(let other): other
+    case nil: fix
+    }
   }
 
   // MARK: Trials
 
-  /// Returns the reason why each withdrawn fix is not offered, by its edits.
-  private func remarks(on offers: [Offer]) -> [[TextEdit]: String] {
-    var remarks: [[TextEdit]: String] = [:]
+  /// Returns the objection to each fix that is not offered as it is, by its edits. A reason is a whole remark.
+  private func objectionsByEdits(to offers: [Offer]) -> [[TextEdit]: Fixer.Objection] {
+    var byEdits: [[TextEdit]: Fixer.Objection] = [:]
     var tried: [Offer] = []
     for offersInFile in offers.grouped(by: \.finding.span.file) {
       tried += offersInFile.prefix(Self.maxFixesPerFile)
       for (_, fix) in offersInFile.dropFirst(Self.maxFixesPerFile) {
-        remarks[fix.edits] =
-          "not verified: the file has more than \(Self.maxFixesPerFile) fixes; `check --diff` tries them all"
+        byEdits[fix.edits] = .rejected(
+          reason:
+            "not verified: the file has more than \(Self.maxFixesPerFile) fixes; `check --diff` tries them all"
+        )
       }
     }
 
-    let reasons = objections(to: tried)
+    let objections = objections(to: tried)
     for (finding, fix) in tried {
-      remarks[fix.edits] = reasons[key(of: fix, for: finding, in: reading)].map {
-        "not fixed automatically: \($0)"
+      var objection = objections[key(of: fix, for: finding, in: reading)]
+      if case .rejected(let reason) = objection {
+        objection = .rejected(reason: "not fixed automatically: \(reason)")
       }
+      byEdits[fix.edits] = objection
     }
-    return remarks
+    return byEdits
   }
 
-  private func objections(to offers: [Offer]) -> [Key: String] {
+  private func objections(to offers: [Offer]) -> [Key: Fixer.Objection] {
     var (state, pending) = narrowed(to: offers) ?? whole(with: offers)
-    var reasons: [Key: String] = [:]
+    var byKey: [Key: Fixer.Objection] = [:]
 
     for _ in 0..<Self.maxBatches where !pending.isEmpty {
       let batch = Self.removeBatch(from: &pending, in: state)
       let objections = Fixer.objections(to: batch.map(\.proposal), in: state)
-      for (key, proposal) in batch { reasons[key] = objections[proposal.identity] }
+      for (key, proposal) in batch {
+        byKey[key] = objections[proposal.identity].map { located($0, from: state) }
+      }
     }
-    for (key, _) in pending { reasons[key] = "too many other fixes edit the same place" }
-    return reasons
+    for (key, _) in pending {
+      byKey[key] = .rejected(reason: "too many other fixes edit the same place")
+    }
+    return byKey
+  }
+
+  /// Returns an objection with the file IDs of `reading`, instead of those of a narrower state.
+  private func located(_ objection: Fixer.Objection, from state: FixState) -> Fixer.Objection {
+    guard case .replaced(var fix) = objection else { return objection }
+
+    fix.edits = fix.edits.map { edit in
+      let file =
+        reading.files.first { $0.path == state.path(edit.span.file) && $0.origin == nil }?.id
+        ?? edit.span.file
+      return TextEdit(Span(file, Int(edit.span.start), Int(edit.span.end)), edit.replacement)
+    }
+    return .replaced(by: fix)
   }
 
   /// Removes and returns proposals that do not overlap, with at most one for each finding.
@@ -180,6 +208,7 @@ extension Finding {
     guard fix == fixes.first else { return fixes.removeAll { $0 == fix } }
 
     fixes = []
+    if checklist != nil { return notes.append(remark) }
     if plannedFix == nil { help = "\(fix.title) (\(remark))" }
   }
 }

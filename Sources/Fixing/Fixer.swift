@@ -45,8 +45,8 @@ package struct Fixer {
   private var topologyEdits: [TopologyEdit] = []
   private var readingBeforeTopology: Reading?
   private var log = EditLog()
-  /// The reason for each proposal that `verify` has rejected.
-  private var objections: [Proposal.Identity: String] = [:]
+  /// The objection to each proposal that `verify` has not accepted as it is.
+  private var objections: [Proposal.Identity: Objection] = [:]
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
   package static func fix(
@@ -83,9 +83,16 @@ package struct Fixer {
 
   // MARK: Verifying
 
-  /// Returns the reason why `--fix --unsafe-fixes` would reject each of some proposals, if it began with them. The
+  /// The outcome for a fix that is not applied as it is.
+  enum Objection {
+    case rejected(reason: String)
+    case replaced(by: Finding.FixEdits)
+  }
+
+  /// Returns the objection of `--fix --unsafe-fixes` to each of some proposals, if it began with them. The
   /// proposals must not overlap.
-  static func objections(to batch: [Proposal], in state: FixState) -> [Proposal.Identity: String] {
+  static func objections(to batch: [Proposal], in state: FixState) -> [Proposal.Identity: Objection]
+  {
     let way = Action.fix(unsafe: true)
     let finished = HarmIsolator.retryingUntilHarmless(way) { isolator in
       var fixer = Fixer(state, way: way, isolator: isolator) { _ in nil }
@@ -105,8 +112,11 @@ package struct Fixer {
     }
 
     let acceptedIdentities = Set(accepted?.batch.map(\.identity) ?? [])
-    for proposal in proposals where !acceptedIdentities.contains(proposal.identity) {
-      objections[proposal.identity] = obstacle(to: proposal).text
+    for proposal in proposals {
+      objections[proposal.identity] =
+        acceptedIdentities.contains(proposal.identity)
+        ? isolator.replacements[proposal.identity].map(Objection.replaced)
+        : .rejected(reason: obstacle(to: proposal).text)
     }
 
     // Only the rest of the run shows whether a new error lasts.
@@ -216,7 +226,8 @@ package struct Fixer {
   private func chooseBatch(from proposals: [Proposal]) -> [Proposal] {
     var batch: [Proposal] = []
     var edits = EditSet()
-    for proposal in proposals {
+    for original in proposals {
+      let proposal = isolator.replacements[original.identity].map(original.with) ?? original
       guard !isolator.hasRejected(proposal), reasonToRefuse(proposal.edits) == nil else { continue }
 
       let fitsBatch = edits.add(proposal.edits, path: state.path)

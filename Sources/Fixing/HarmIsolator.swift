@@ -1,3 +1,4 @@
+internal import Rules
 internal import Syntax
 
 /// Tries batches of proposals in memory, and rejects the proposals that do harm.
@@ -25,6 +26,8 @@ struct HarmIsolator {
   /// The errors that the edits so far have caused, whether or not a later edit resolved them.
   private var causedErrors: Set<FixConflict.NewError> = []
   private var rejectionReasons: [Proposal.Identity: String] = [:]
+  /// The fixes to try instead of those that did harm in the current state.
+  private(set) var replacements: [Proposal.Identity: Finding.FixEdits] = [:]
 
   /// Calls `run` again, with a stricter isolator, for as long as it ends with another error that its
   /// own edits caused. Returns the fixer of the last run.
@@ -49,6 +52,7 @@ struct HarmIsolator {
   /// Records that the run continues from a trial's state.
   mutating func didKeep(_ trial: Trial) {
     causedErrors.formUnion(trial.newErrors)
+    replacements = [:]
 
     // A rule's fix that conflicted with this batch may succeed on the changed file. A topology
     // proposal stays rejected, so that its plan moves on to the next one.
@@ -107,13 +111,13 @@ struct HarmIsolator {
     var conflicts = BystanderGuard.conflicts(in: batch, before: before, after: after) {
       topologyProposals(in: before)
     }
-    conflicts += SideEffects(before: before, after: after, edits: edits)
+    conflicts += DeclaredValues(before: before, after: after, edits: edits)
       .conflicts(in: batch, topologyProposals: topologyProposals)
     conflicts += FixConflict.all(before: before, after: after, edits: edits, batch: batch)
 
     // A suppression comment must not change the meaning of its file.
     if case .accept = way {
-      conflicts += SideEffects.changedData(before: before, after: after, edits: edits)
+      conflicts += DeclaredValues.changedData(before: before, after: after, edits: edits)
       conflicts += FixConflict.changedClusters(before: before, after: after)
     }
     return conflicts
@@ -166,10 +170,15 @@ struct HarmIsolator {
   }
 
   private mutating func rejectCulprits(of conflicts: [FixConflict]) {
-    // The order is reversed so that a proposal keeps the reason of its first conflict.
-    for conflict in conflicts.reversed() {
-      guard let culprit = conflict.culprit else { continue }
-      rejectionReasons[culprit] = conflict.reason
+    for conflicts in conflicts.grouped(by: \.culprit) {
+      guard let culprit = conflicts[0].culprit else { continue }
+
+      // A proposal gets one replacement.
+      if replacements[culprit] == nil, let replacement = conflicts.firstResult(\.replacement) {
+        replacements[culprit] = replacement
+      } else {
+        rejectionReasons[culprit] = conflicts[0].reason
+      }
     }
   }
 

@@ -16,7 +16,7 @@ struct Proposal {
     var isTopology = false
   }
 
-  let purpose: Purpose
+  private(set) var purpose: Purpose
   let identity: Identity
 
   init(resolving findings: [Finding], by fix: Finding.FixEdits, in path: String) {
@@ -35,11 +35,23 @@ struct Proposal {
       isTopology: true)
   }
 
+  /// Returns the proposal with another fix for its findings.
+  func with(_ fix: Finding.FixEdits) -> Proposal {
+    var proposal = self
+    proposal.purpose = .findings(findings, fix)
+    return proposal
+  }
+
   var edits: [TextEdit] {
     switch purpose {
     case .findings(_, let fix): fix.edits
     case .topology(let edit): edit.edits
     }
+  }
+
+  /// Whether the edits make one item of a finding's checklist.
+  var isPrerequisite: Bool {
+    if case .findings(_, let fix) = purpose { fix.origin?.isPrerequisite == true } else { false }
   }
 
   var findings: [Finding] { if case .findings(let findings, _) = purpose { findings } else { [] } }

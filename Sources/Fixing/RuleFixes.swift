@@ -59,7 +59,9 @@ struct RuleFixes {
 
   /// Returns the errors and warnings that have no fix but an unsafe one.
   func faultsLeftForUnsafeFix(in report: CheckReport) -> [Finding] {
-    report.findings.filter { $0.severity > .note && $0.needsUnsafeFix && !isDesignChange($0) }
+    report.findings.filter {
+      $0.severity > .note && $0.needsUnsafeFix && ($0.checklist != nil || !isDesignChange($0))
+    }
   }
 
   /// Returns an entry for each fix or suppression comment that was not applied, with the reason.
@@ -127,6 +129,8 @@ struct RuleFixes {
 
   /// Returns whether a fix needs `--unsafe-fixes` in this run.
   private func isUnsafe(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState) -> Bool {
+    // A change to etcd or to its clients can break a cluster whose design is sound.
+    if fix.origin?.isPrerequisite == true { return true }
     if isDesignChange(finding) || isSuppressionOfFixedFinding(finding, state) { return false }
     return fix.safety == .unsafe || labeledUnsafe.contains(Self.key(finding, fix, state))
   }

@@ -183,7 +183,7 @@ struct OpenDocument {
     // Verifying a fix reads the inputs again, so it waits until the editor asks for actions.
     let verifier = FixVerifier(list, reading: reading, options: reading.options)
     let own = findings.filter { !$0.followsPlan }.flatMap { finding in
-      finding.fixes.filter { !$0.edits.isEmpty && verifier.accepts($0, for: finding) }
+      finding.fixes.filter { !$0.edits.isEmpty }.compactMap { verifier.verified($0, for: finding) }
         .map { action($0, for: finding) }
     }
     let following = findings.filter(\.followsPlan)

@@ -62,6 +62,11 @@ struct FixRequest {
     if System.isTerminal(2) { terminal.theme = input.theme }
     var blocks = listsEdits && !input.isQuiet ? FixText.changes(result.edits, on: terminal) : []
     guard changesTopology else {
+      if !blocks.isEmpty {
+        blocks += FixText.failovers(
+          of: result.changedClusters, originals: result.originalClusters, on: terminal)
+      }
+      if listsEdits { blocks += FixText.remainder(result.templateTasks, on: terminal) }
       Output.printToStandardError(blocks.map { $0 + "\n" }.joined())
       if !input.isQuiet { printNotices(result) }
       return

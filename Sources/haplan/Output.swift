@@ -85,13 +85,10 @@ enum Output {
         name: root.nameInDiff(change.path), from: change.before, to: change.after)
       if let reason = FixedFiles.encodingRefusal(of: change.path) {
         notice("no patch for \(change.path): \(reason)")
-      } else if diff.lacksContext {
-        notice("no patch for \(change.path): its context would show a secret; \(alternative)")
+      } else if diff.exposesSecret {
+        notice("no patch for \(change.path): it would show a secret; \(alternative)")
       } else {
         patch += diff.bytes
-        guard diff.exposesSecret else { continue }
-        notice(
-          "the patch contains a secret, because it changes a line of \(change.path) that has one")
       }
     }
     try write(patch, to: path, from: nil, makingDirectory: false)

@@ -16,8 +16,8 @@ import Testing
 
   @Test(arguments: [
     (100, 1000, "7s", "and a retry period of 250ms\n"),
-    (100, 1100, "8s", "set etcd's --election-timeout=1000 if"),
-    (250, 5000, "8s", "set etcd's --heartbeat-interval=100 and --election-timeout=1000"),
+    (100, 1100, "8s", "set etcd's election timeout to 1000 ms"),
+    (250, 5000, "8s", "`--heartbeat-interval=100` and `--election-timeout=1000`"),
     (250, 5000, "1s", "an etcd election takes up to 9.75s"),
   ])
   func `only a long election timeout is worth lowering`(

@@ -133,7 +133,7 @@ import Testing
   @Test(arguments: [
     ("19200ms", "unsafe: 9s 6s 1200ms"), ("18300ms", "unsafe: 9s 6s 1s"),
     ("17300ms", "unsafe: 9s 6s 500ms"),
-    ("15100ms", "unsafe: 9s 6s 250ms"), ("14900ms", "none"), ("1000s", "unsafe: 600s 400s 80s"),
+    ("15100ms", "unsafe: 9s 6s 250ms"), ("1000s", "unsafe: 600s 400s 80s"),
   ])
   func `the timings shrink in the upstream ratio for as long as possible`(
     limit: String, fix: String
@@ -142,6 +142,15 @@ import Testing
       Scheduler.shared("2000s"), Scheduler.etcd(heartbeat: 100, election: 2500),
       "requirements: {controllerTakeover: \(limit)}")
     #expect(try checked.leaseFix(in: .requirements) == fix)
+  }
+
+  @Test func `below the shortest safe timings, the fix starts with etcd`() throws {
+    let checked = try Checked(
+      Scheduler.shared("2000s"), Scheduler.etcd(heartbeat: 100, election: 2500),
+      "requirements: {controllerTakeover: 14900ms}")
+    let finding = try #require(checked.findings(in: .requirements).first)
+    #expect(
+      finding.fixes.map(\.title) == ["set etcd's election timeout to 1000 ms (needs fast disks)"])
   }
 
   @Test func `timings that meet a limit exactly are kept`() throws {

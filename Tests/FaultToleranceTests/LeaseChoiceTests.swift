@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct LeaseChoiceTests {
   private static let stacked = "controlPlane: {count: 3}\netcd: stacked"
-  private static let kubespray = "managedBy: kubespray\n" + stacked
+  private static let kubespray = "managedBy: kubespray\ncontrolPlane: {count: 3, etcdEndpoints: local}\netcd: stacked"
   private static let external = "controlPlane: {count: 3}\netcd: {topology: external, count: 3}"
 
   private func choice(_ spec: String, within limit: String) throws -> LeaseChoice {

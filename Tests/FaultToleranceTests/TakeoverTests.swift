@@ -72,7 +72,9 @@ import Testing
     #expect(latest(spec) == limit)
   }
 
-  @Test(arguments: [("kubeadm", 23.8), ("kubespray", 33.55), ("k3s", 33.3), ("rke2", 33.3)])
+  @Test(arguments: [
+    ("kubeadm", 23.8), ("kubespray", 47.95), ("rke", 47.7), ("k3s", 33.3), ("rke2", 33.3),
+  ])
   func `unstated etcd timings are the installer's`(installer: String, limit: Double) {
     #expect(latest("managedBy: \(installer)\ncontrolPlane: {count: 3}\netcd: stacked") == limit)
   }

@@ -105,7 +105,7 @@ extension ClusterBuilder {
     if let missingOrUnknown = meaningOfAbsentEtcdServers(in: invocation, node: node) {
       return EtcdServers(source: missingOrUnknown, span: invocation.anchor, endpoints: [])
     }
-    if management?.tool.defaults?.listsAllMembers == true {
+    if management?.tool.installer.defaults?.listsAllMembers == true {
       return matcher.servers(fromPolicy: Located(.all, anchor), node: node)
     }
     return matcher.defaultServers(node: node, isRunning: hasLiveOutput)
@@ -170,10 +170,18 @@ extension ClusterBuilder {
   /// Sets the route that the installer gives the controllers. kubespray's depends on the release that installed
   /// the cluster, which the Kubernetes version can only rule out.
   mutating func resolveInstalledPath(kubernetesVersion: Located<String>?) {
-    if management?.tool.defaults?.connectsToEndpoint == true { installedPath = .endpoint }
-    guard let balancer = documents.firstResult(\.part.kubesprayBalancer),
-      Component.allCases.contains(where: { $0.electsLeader && statedPath(of: $0) == nil })
-    else { return }
+    if management?.tool.installer.defaults?.connectsToEndpoint == true { installedPath = .endpoint }
+
+    let sharedFlags = documents.flatMap(\.part.flagSets).filter { $0.machines == .all }
+    let usesInstalledPath = Component.electing.contains { component in
+      let namesServer = sharedFlags.contains {
+        $0.component == component && $0.flag("master")?.text != nil
+      }
+      return statedPath(of: component) == nil && !namesServer
+    }
+    guard usesInstalledPath, let balancer = documents.firstResult(\.part.kubesprayBalancer) else {
+      return
+    }
 
     let version = kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }
     installedPath = .ofKubespray(installing: version)

@@ -16,7 +16,8 @@ extension ClusterBuilder {
   /// Puts the installer's leader election timings below the other flags. A command line shows every flag that
   /// the installer has set, and so gets none.
   mutating func addInstallerLeases() {
-    guard let leases = management?.tool.defaults?.leases, let format = documents.first?.part.format
+    guard let leases = management?.tool.installer.defaults?.leases,
+      let format = documents.first?.part.format
     else { return }
 
     for (component, timings) in leases.sorted(by: { $0.key < $1.key }) {

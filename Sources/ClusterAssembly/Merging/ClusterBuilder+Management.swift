@@ -44,7 +44,7 @@ extension ClusterFragment {
       stated.distribution?.value, stated.presence.learnerPromoter,
       (stated.installer ?? format.traits.installer)?.tool,
       missingFacts.contains { $0.topic == .dqlite } ? .microK8s : nil,
-      format.traits.membership == .otherTool ? .other : nil,
+      format.has(.managesEtcd) ? .other : nil,
     ]
     return [stated.management, built.map { Management($0.tool, evidence: .version) }].compactMap(
       \.self)

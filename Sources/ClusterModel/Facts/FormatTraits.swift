@@ -12,18 +12,6 @@ public struct FormatTraits: Sendable {
     case commandLine
   }
 
-  /// How etcd members are added and removed in a cluster with such a file.
-  public enum Membership: Sendable {
-    /// By hand, with etcdctl.
-    case manual
-    /// By a tool that `migrate` has steps for.
-    case supportedTool
-    /// By a tool that would undo the steps of `migrate`.
-    case otherTool
-    /// The format does not show how.
-    case unknown
-  }
-
   /// A property that only some formats have.
   public struct Features: OptionSet, Sendable {
     public let rawValue: UInt32
@@ -66,17 +54,21 @@ public struct FormatTraits: Sendable {
     public static let initializesCluster = Features(bit: 15)
     /// A file gives the Kubernetes name of the one node that it configures.
     public static let namesOwnNode = Features(bit: 16)
+    /// Several installers share it, each of which changes etcd's members itself.
+    public static let managesEtcd = Features(bit: 17)
   }
 
   public let scope: Scope
   /// The authority of a fragment, unless it is whole (`declared`) or live (`observed`).
   public let authority: Authority
-  public let membership: Membership
   /// The installer that the format belongs to; `nil` if there is none or several share the format.
   public fileprivate(set) var installer: Installer?
-  /// The distribution that the format belongs to; `nil` if there is none or several share it.
-  public fileprivate(set) var distribution: ManagingTool?
   fileprivate var features: Features = []
+
+  /// The distribution that the format belongs to; `nil` if there is none or several share it.
+  public var distribution: ManagingTool? {
+    installer?.etcdHosts == .embedded ? installer?.tool : nil
+  }
 }
 
 extension FormatName {
@@ -87,104 +79,103 @@ extension FormatName {
   public var traits: FormatTraits {
     switch self {
     case .haplan:
-      .init(scope: .hosts, authority: .configured, membership: .manual, features: .allowsWitness)
+      .init(scope: .hosts, authority: .configured, features: .allowsWitness)
     case .ansibleInventory:
       .init(
-        scope: .hosts, authority: .configured, membership: .supportedTool,
+        scope: .hosts, authority: .configured,
         features: [.allowsWitness, .listsHosts])
     case .k0sctl:
       .init(
-        scope: .hosts, authority: .configured, membership: .otherTool, installer: .k0s,
-        distribution: .k0s, features: .deniesAnonymous)
+        scope: .hosts, authority: .configured, installer: .k0s, features: .deniesAnonymous)
     case .rke:
       .init(
-        scope: .hosts, authority: .declared, membership: .otherTool,
+        scope: .hosts, authority: .declared, installer: .rke,
         features: [.allowsWitness, .deniesAnonymous])
     case .kubekey:
       .init(
-        scope: .hosts, authority: .declared, membership: .otherTool, installer: .kubeKey,
+        scope: .hosts, authority: .declared, installer: .kubeKey,
         features: .allowsWitness)
     case .kubeone:
-      .init(scope: .hosts, authority: .declared, membership: .otherTool, installer: .kubeOne)
+      .init(scope: .hosts, authority: .declared, installer: .kubeOne)
     case .sealos:
-      .init(scope: .hosts, authority: .declared, membership: .otherTool)
+      .init(scope: .hosts, authority: .declared, installer: .sealos)
     case .machinePools:
       .init(
-        scope: .hosts, authority: .declared, membership: .otherTool,
-        features: [.allowsWitness, .listsHosts])
+        scope: .hosts, authority: .declared,
+        features: [.allowsWitness, .listsHosts, .managesEtcd])
     case .managed:
-      .init(scope: .cluster, authority: .declared, membership: .otherTool)
+      .init(scope: .cluster, authority: .declared, features: .managesEtcd)
     case .kubeadm:
       .init(
-        scope: .cluster, authority: .declared, membership: .supportedTool, installer: .kubeadm,
+        scope: .cluster, authority: .declared, installer: .kubeadm,
         features: [.showsEtcdSettings, .checksAddresses, .initializesCluster, .namesOwnNode])
     case .kops:
       .init(
-        scope: .cluster, authority: .declared, membership: .supportedTool, installer: .kOps,
+        scope: .cluster, authority: .declared, installer: .kOps,
         features: .deniesAnonymous)
     case .clusterAPI:
       .init(
-        scope: .cluster, authority: .configured, membership: .supportedTool, installer: .clusterAPI,
+        scope: .cluster, authority: .configured, installer: .clusterAPI,
         features: .createsMachines)
     case .kind:
       .init(
-        scope: .cluster, authority: .declared, membership: .otherTool, installer: .kind,
+        scope: .cluster, authority: .declared, installer: .kind,
         features: .createsMachines)
     case .openShift:
-      .init(scope: .cluster, authority: .declared, membership: .otherTool, installer: .openShift)
+      .init(scope: .cluster, authority: .declared, installer: .openShift)
     case .terraform:
       .init(
-        scope: .cluster, authority: .configured, membership: .unknown, features: .mayOmitMachines)
+        scope: .cluster, authority: .configured, features: .mayOmitMachines)
     case .nodeDump:
       .init(
-        scope: .cluster, authority: .configured, membership: .unknown,
+        scope: .cluster, authority: .configured,
         features: [.showsRunningCluster, .describesPods])
     case .etcdctl:
       .init(
-        scope: .cluster, authority: .configured, membership: .manual, features: .showsRunningCluster
+        scope: .cluster, authority: .configured, features: .showsRunningCluster
       )
     case .k3s:
       .init(
-        scope: .machine, authority: .configured, membership: .otherTool,
+        scope: .machine, authority: .configured,
         features: [
           .allowsWitness, .deniesAnonymous, .showsEtcdSettings, .holdsPlainSettings,
-          .appearsInScripts, .namesOwnNode,
+          .appearsInScripts, .namesOwnNode, .managesEtcd,
         ])
     case .talos:
       .init(
-        scope: .machine, authority: .configured, membership: .otherTool, installer: .talos,
-        distribution: .talos, features: [.deniesAnonymous, .showsEtcdSettings, .namesOwnNode])
+        scope: .machine, authority: .configured, installer: .talos,
+        features: [.deniesAnonymous, .showsEtcdSettings, .namesOwnNode])
     case .etcdConfig:
       .init(
-        scope: .machine, authority: .configured, membership: .manual,
+        scope: .machine, authority: .configured,
         features: [.allowsWitness, .holdsPlainSettings])
     case .haproxy, .nginx:
       .init(
-        scope: .machine, authority: .configured, membership: .manual,
+        scope: .machine, authority: .configured,
         features: [.configuresProxy, .hasEditableChecks])
     case .keepalived:
       .init(
-        scope: .machine, authority: .configured, membership: .manual, features: .checksAddresses)
+        scope: .machine, authority: .configured, features: .checksAddresses)
     case .envoy:
       .init(
-        scope: .machine, authority: .configured, membership: .unknown, features: .configuresProxy)
+        scope: .machine, authority: .configured, features: .configuresProxy)
     case .aws, .kubeVIP, .componentConfig, .certificateReport:
-      .init(scope: .machine, authority: .configured, membership: .unknown)
+      .init(scope: .machine, authority: .configured)
     case .systemdUnit:
       .init(
-        scope: .commandLine, authority: .configured, membership: .manual,
+        scope: .commandLine, authority: .configured,
         features: [.allowsWitness, .showsAllFlags, .startsProcess])
     case .environmentFile:
       .init(
-        scope: .commandLine, authority: .configured, membership: .manual,
+        scope: .commandLine, authority: .configured,
         features: [.allowsWitness, .holdsPlainSettings, .appearsInScripts])
     case .commandLine:
       .init(
-        scope: .commandLine, authority: .configured, membership: .manual,
+        scope: .commandLine, authority: .configured,
         features: [.showsAllFlags, .mayOmitMachines, .appearsInScripts, .initializesCluster])
     case .staticPod:
       .init(
-        scope: .commandLine, authority: .configured, membership: .unknown,
+        scope: .commandLine, authority: .configured,
         features: [.showsAllFlags, .startsProcess, .describesPods])
     }
   }

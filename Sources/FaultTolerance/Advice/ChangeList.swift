@@ -25,10 +25,10 @@ struct ChangeList {
     var targets: [Int] = []
     for place in loads.indices {
       let here = place < layout.places.count ? layout.machines(of: type, in: place) : []
-      leaving += here.prefix(max(0, here.count - loads[place]))
+      leaving += layout.withSettingsLast(here).prefix(max(0, here.count - loads[place]))
       targets += Array(repeating: place, count: max(0, loads[place] - here.count))
     }
-    let nowhere = layout.machines(of: type, in: nil).reversed()
+    let nowhere = layout.withSettingsLast(layout.machines(of: type, in: nil)).reversed()
     for number in nowhere {
       if let place = targets.first, let target = target(place) {
         targets.removeFirst()

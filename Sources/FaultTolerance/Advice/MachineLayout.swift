@@ -118,6 +118,15 @@ struct MachineLayout {
     }
   }
 
+  /// Moves the machines that have flags of their own to the end, so that a removal does not discard those.
+  func withSettingsLast(_ numbers: [Int]) -> [Int] {
+    let configured = Set(
+      cluster.flagSets.filter { $0.style != .derived && !$0.flags.isEmpty }.compactMap(
+        \.machines.name))
+    let hasSettings = { (number: Int) in configured.contains(machines[number].name) }
+    return numbers.filter { !hasSettings($0) } + numbers.filter(hasSettings)
+  }
+
   /// Returns a removal for each machine of the same kind whose etcd member fewer API servers list,
   /// starting with the least used and, among those, the last.
   func removals(ofMachinesUsedLessThan machine: TopologyChange.Machine) -> [TopologyChange] {

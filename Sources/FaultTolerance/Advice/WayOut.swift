@@ -69,103 +69,130 @@ package struct WayOut {
     return nil
   }
 
-  /// The changes as one imperative, in the installer's own keys if haplan knows them.
+  /// One change, and the flags that make it.
+  package struct Step {
+    package let imperative: String
+    package var flags: [FlagAssignment] = []
+    /// The components that get the flags.
+    package var components: [Component] = []
+    /// The reason why a fix that sets the flags needs a review; `nil` if only the user can tell whether they work.
+    package var risk: String?
+  }
+
+  /// The changes that must come before the lease timings, which are not safe without them.
+  package var prerequisites: [Step] { changes.map(step) }
+
+  /// The last step, if the lease timings have to change too.
+  package var retimingStep: Step? {
+    retiming.map {
+      Step(
+        imperative: "set \($0.timings.phrase)", flags: $0.timings.assignments,
+        components: $0.components)
+    }
+  }
+
+  /// The changes as one imperative.
   package var text: String {
-    let steps = changes.map(step)
-    var text = ImprovementWording.joined(steps.map(\.text))
-    if let config, steps.contains(where: { $0.lines != nil }) {
-      text += "; merge these keys into \(config.usualFile)"
-    }
-    return retimingStep.map { "\(text); \($0)" } ?? text
+    let text = ImprovementWording.joined(prerequisites.map(\.imperative))
+    return retimingStep.map { "\(text); then \($0.imperative)" } ?? text
   }
 
-  // MARK: Wording
-
-  /// An imperative, and the lines of the installer's config that carry it out.
-  private struct Step {
-    let imperative: String
-    var lines: [String]?
-
-    var text: String {
-      imperative + (lines.map { " (\($0.map { "`\($0)`" }.joined(separator: ", ")))" } ?? "")
-    }
-  }
+  // MARK: Steps
 
   private var cluster: Cluster { model.cluster }
-
-  /// A spec takes plain flags, whichever installer it names.
-  private var config: InstallerConfig? {
-    cluster.formats == [.haplan] ? nil : cluster.installerConfig
-  }
 
   private func step(for change: Speedup) -> Step {
     switch change {
     case .closedConnections: Step(imperative: "set `on-marked-down shutdown-sessions` in HAProxy")
     case .exemptLeases: Step(imperative: "exempt leases in kube-system from admission webhooks")
-    case .localAPIServer: Step(imperative: localAPIServerStep)
+    case .localAPIServer: localAPIServerStep
     case .localMember: localMemberStep
     case .defaultEtcdTimings: etcdTimingsStep
     }
   }
 
-  /// Returns the step that confirms a guess, if the model rests on it.
-  private func confirmation(of guess: Assumption) -> String? {
-    model.guesses.contains(guess) ? EvidenceGap(guess, in: cluster)?.step : nil
-  }
+  private var localAPIServerStep: Step {
+    let imperative = "connect the controllers to their own API server"
+    if cluster.formats.contains(.haplan) {
+      return Step(imperative: "\(imperative) with `connectsTo: local`")
+    }
 
-  private var localAPIServerStep: String {
-    if let step = confirmation(of: .currentKubespray) { return step }
-
-    let step = "connect the controller manager and the scheduler to their own API server"
-    guard cluster.managingTool == .kubespray else { return "\(step) (`connectsTo: local`)" }
-    return "\(step), as in a cluster that was installed with kubespray 2.31 or later"
+    // The API server has to listen on the loopback address, and have that in its certificate.
+    let flag = FlagAssignment("master", "https://127.0.0.1:\(StandardPort.apiServer)")
+    return Step(
+      imperative: "\(imperative) with --\(flag.name)=\(flag.value)", flags: [flag],
+      components: Component.electing)
   }
 
   private var localMemberStep: Step {
-    if let step = confirmation(of: .oneListedMember) { return Step(imperative: step) }
-    guard cluster.placement(of: cluster.etcd) != .external else {
+    if model.guesses.contains(.oneListedMember),
+      let gap = EvidenceGap(.oneListedMember, in: cluster)
+    {
+      return Step(imperative: gap.step)
+    }
+    guard cluster.hasMemberBesideEachAPIServer else {
       return Step(
         imperative: "use stacked etcd, where each API server can list only its local member")
     }
 
-    let flag = FlagAssignment("etcd-servers", "https://127.0.0.1:2379")
+    let isListedByPolicy =
+      cluster.formats == [.haplan] && cluster.etcdServerLists.allSatisfy { $0.flagSet == nil }
+    if isListedByPolicy {
+      return Step(imperative: "list only the local member, with `etcdEndpoints: local`")
+    }
+
+    let flags = [FlagAssignment("etcd-servers", cluster.etcdServerLists.first?.loopbackURL ?? "")]
+    guard cluster.manager.etcdListensOnLoopback else {
+      return Step(
+        imperative: "check that etcd listens on 127.0.0.1, and list only that in --etcd-servers",
+        flags: flags,
+        components: [.apiServer])
+    }
     return Step(
-      imperative:
-        "list only the local member in --etcd-servers, so that each API server goes down with it",
-      lines: config?.lines(setting: [flag], on: [.apiServer]))
+      imperative: "list only the local member in --etcd-servers", flags: flags,
+      components: [.apiServer],
+      risk: EtcdServers.riskOfLoopback)
   }
 
   private var etcdTimingsStep: Step {
     // etcd rejects an election timeout below five heartbeats, so the heartbeat may have to change too.
     let standard = EtcdTiming.Defaults.etcd
-    let keepsHeartbeat = model.elections?.allSatisfy {
-      $0.heartbeatMilliseconds == standard.heartbeat
-    }
+    let keepsHeartbeat =
+      model.elections?.allSatisfy { $0.heartbeatMilliseconds == standard.heartbeat } == true
     let flags = standard.flags.map(FlagAssignment.init).filter {
-      $0.name != EtcdTiming.heartbeatFlag || keepsHeartbeat != true
+      $0.name != EtcdTiming.heartbeatFlag || !keepsHeartbeat
     }
 
-    // An installer's config does not reach an etcd that the installer does not run.
-    let isInstalled =
-      cluster.etcd.topology?.value != .external || config == .kubespray || config == .kubeKey
-    let condition = "if its disks and network are fast enough"
-    guard isInstalled, let lines = config?.lines(setting: flags, on: [.etcd]) else {
-      let settings = Words.listed(flags.map { "--\($0.name)=\($0.value)" })
-      return Step(imperative: "set etcd's \(settings) \(condition)")
+    let heartbeat = keepsHeartbeat ? "" : "heartbeat to \(standard.heartbeat) ms and "
+    return Step(
+      imperative:
+        "set etcd's \(heartbeat)election timeout to \(standard.election) ms (needs fast disks)",
+      flags: flags, components: [.etcd],
+      risk: "on slow disks or links, etcd then keeps electing new leaders")
+  }
+}
+
+extension Cluster {
+  /// Whether each API server has a voting etcd member on its own node.
+  package var hasMemberBesideEachAPIServer: Bool {
+    guard !apiServers.isEmpty else { return etcd.topology?.value == .stacked }
+    return apiServers.allSatisfy { server in
+      server.node != nil && etcd.voters.contains { $0.node == server.node }
     }
-    return Step(imperative: "shorten etcd's timings \(condition)", lines: lines)
+  }
+}
+
+extension EtcdServers {
+  /// The reason why a fix that lists only `loopbackURL` needs a review.
+  package static let riskOfLoopback =
+    "each member must listen on 127.0.0.1, and its API server then goes down with it"
+
+  /// The URL of the member on the API server's own node, with the scheme and the port of this list.
+  package var loopbackURL: String {
+    let template = endpoints.firstResult { EndpointURL.parse($0.text.value) }
+    return "\(template?.scheme ?? "https")://127.0.0.1:\(template?.port ?? StandardPort.etcd)"
   }
 
-  /// The lease timings are safe only after the other changes, so they come last, and not as lines to paste.
-  private var retimingStep: String? {
-    guard let (timings, components) = retiming else { return nil }
-
-    let flags = timings.assignments.map(\.name)
-    let sections = config.map { components.flatMap($0.sections) } ?? []
-    let keys = sections.flatMap { $0.names(setting: flags) }
-    let place =
-      keys.isEmpty
-      ? "on every \(Words.listed(components.map(\.program)))" : "in \(Words.listed(keys))"
-    return "then set \(timings.phrase) \(place)"
-  }
+  /// The index of the flag set that has the list, if a flag gives it.
+  fileprivate var flagSet: Int? { if case .flag(let index) = source { index } else { nil } }
 }

@@ -48,9 +48,7 @@ extension Cluster {
 
   /// The timings that the installer gives etcd; `nil` if it is unknown, or sets none.
   var etcdDefaultsOfInstaller: EtcdTiming.Defaults? {
-    // k3s and RKE2 configure only their embedded etcd.
-    let isForeign = [.k3s, .rke2].contains(managingTool) && etcd.topology?.value == .external
-    return isForeign ? nil : installerDefaults?.etcd
+    installerRunsEtcd ? installerDefaults?.etcd : nil
   }
 
   /// Returns the timings that apply to a member unless its flags set them: etcd's or the installer's.

@@ -67,6 +67,10 @@ struct TopologyPlan {
     }
 
     if let whole = proposal(for: best, of: improvement, isWhole: true) { return whole }
+    // Adding a host instead would make one up, although the best change is only a matter of order.
+    if writers(improvement, best).contains(where: \.removesHost), best.parts.count == 1 {
+      return nil
+    }
     if cluster.needsOddMemberCount(cluster.etcd),
       let other = proposal(for: improvement.next, of: improvement, isWhole: true)
     {
@@ -118,6 +122,11 @@ struct TopologyPlan {
   private func reasonForNoEdit(by writer: TopologyWriter) -> String {
     if let doubtfulKey {
       return "`\(doubtfulKey)` was not read; run `haplan check`, and fix that warning first"
+    }
+    if writer.removesHost {
+      return
+        "the installer needs the host in the inventory to remove its etcd member. Edit a copy, and "
+        + "follow `haplan migrate OLD NEW`"
     }
     let isAboutDocument = writer.option.changes.allSatisfy(writer.isAboutDocument)
     return isAboutDocument ? Self.unsupportedNotation : "another file has these settings"

@@ -7,6 +7,7 @@ extension TopologyWriter {
   /// The user's tasks, as imperatives.
   var followUps: [String] {
     var tasks = promotionTasks
+    if let removalTask { tasks.append(removalTask) }
     if let subnetTask { tasks.append(subnetTask) }
     if let sharedEndpointTask { tasks.append(sharedEndpointTask) }
     if let certificateTask { tasks.append(certificateTask) }
@@ -30,6 +31,24 @@ extension TopologyWriter {
       let lookup = learner.id == nil ? ", with the ID from `etcdctl member list`" : ""
       return "once \(learner.name) has caught up, run `\(command)`\(lookup)"
     }
+  }
+
+  /// The names of the machines whose etcd member leaves. A machine that the input only counts may not exist yet.
+  var removedMembers: [String] {
+    let wording = ImprovementWording(improvement, option)
+    return option.changes.compactMap { change in
+      guard case .remove(let machine, _) = change, machine.kind != .balancer,
+        wording.hasStatedName(change)
+      else { return nil }
+      return machine.name
+    }
+  }
+
+  /// A running etcd counts a member until it is removed there, whatever the files say.
+  private var removalTask: String? {
+    if removedMembers.isEmpty { return nil }
+    return "if the cluster is running, remove \(Words.listed(removedMembers)) from etcd first; "
+      + "`haplan migrate OLD NEW` prints the steps"
   }
 
   private var subnetTask: String? {

@@ -5,11 +5,15 @@ internal import ProvisioningFormats
 internal import Syntax
 
 extension TopologyWriter {
-  /// The edits that add, remove or move machines in an Ansible inventory.
+  /// The edits that add or move machines in an Ansible inventory. The installer removes a host only while
+  /// the inventory has it, so none is removed here.
   var inventoryEdits: [TextEdit]? {
     guard let inventory = InventoryEditing(file) else { return nil }
     return netChanges.map { edits(for: $0, in: inventory) }.allJoined
   }
+
+  /// Whether the option removes a host with an etcd member from an inventory.
+  var removesHost: Bool { !document.isSpec && !removedMembers.isEmpty }
 
   /// Returns the edits for one change, or `nil` if the inventory cannot express it. A new entry is
   /// written like that of an existing machine, its model.
@@ -31,8 +35,6 @@ extension TopologyWriter {
     case .addControlPlane(let name):
       guard let model = cluster.controlPlaneNodes.last else { return nil }
       return inventory.add(name, like: model.name, roles: [model.span])
-    case .remove(let machine, _):
-      return inventory.remove(machine.name, roles: roleEntries(of: machine.name))
     case .move(let machine, _, let target), .place(let machine, let target):
       guard let role = roleEntries(of: machine.name).first,
         let domains = pairedWithModels(

@@ -15,6 +15,17 @@ package struct DataMerge {
     listIndent = String(repeating: " ", count: max(0, listWidth))
   }
 
+  /// Returns data as the text of a YAML document, for a config that takes patches as strings.
+  package static func document(_ data: JSONValue) -> String {
+    let file = SourceFile(id: FileID(0), path: "patch.yaml", bytes: [])
+    return DataMerge(text: EditedText(file), mappingIndent: "  ", listIndent: "  ").block(data)
+      .joined(separator: "\n")
+  }
+
+  private init(text: EditedText, mappingIndent: String, listIndent: String) {
+    (self.text, self.mappingIndent, self.listIndent) = (text, mappingIndent, listIndent)
+  }
+
   /// Returns the edits, or `nil` if a value is in the way: a scalar, an alias, or an entry of a merge key.
   package func edits(merging data: JSONValue, into mapping: DataNode) -> [TextEdit]? {
     guard case .object(let entries) = data, let last = mapping.writtenChildren.last, last.key != nil
@@ -47,9 +58,22 @@ package struct DataMerge {
 
     switch (data, node.kind) {
     case (.object, .mapping): return edits(merging: data, into: node)
+    case (.list(let items), .sequence): return edits(appending: items, to: node)
     case (.list(let items), .scalar): return edits(listing: items, afterScalarOf: entry)
     default: return nil
     }
+  }
+
+  private func edits(appending items: [JSONValue], to list: DataNode) -> [TextEdit]? {
+    guard let last = list.writtenChildren.last else { return nil }
+    guard list.style == .block else {
+      return text.addition(ofItems: items.map(flow), after: last.span.range)
+    }
+
+    let indent = text.prefix(of: Int(last.span.start)).prefix { $0 == " " }
+    return [
+      text.insertionOfLines(block(.list(items)).map { indent + $0 }, below: lastOffset(of: last))
+    ]
   }
 
   /// Returns the edits that replace a null or an empty collection.
@@ -138,6 +162,8 @@ package struct DataMerge {
       }
     case .list(let items):
       items.flatMap { item in block(item).enumerated().map { ($0 == 0 ? "- " : "  ") + $1 } }
+    case .text(let lines) where lines.contains("\n"):
+      ["|-"] + lines.split(separator: "\n").map(String.init)
     case .text, .number, .boolean, .null: [flow(data)]
     }
   }

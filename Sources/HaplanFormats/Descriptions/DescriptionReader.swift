@@ -198,7 +198,7 @@ package struct DescriptionReader {
   /// `installer: none` rules out a tool, but `distribution: none` does not.
   mutating func readDistribution(_ text: Located<String>, acceptsNone: Bool = false) -> Bool {
     guard let tool = ManagingTool(option: text.value),
-      acceptsNone || ![.etcd, .other].contains(tool)
+      acceptsNone || (tool != .etcd && tool.installer.hasRecoveryPage)
     else { return false }
     result.tool = Located(tool, text.span)
     if result.distribution != nil { result.namesKubernetes = true }

@@ -124,9 +124,15 @@ struct ClusterChecker: Sendable {
     let findings = RuleEngine.findings(
       in: view, rules: rules, loudness: settings.severity, edits: editBuilder.edits)
     return findings.map { finding in
-      guard let step = finding.missingTopic.flatMap(view.assessment.step) else { return finding }
       var finding = finding
-      finding.help = step.textWithLine
+      if let step = finding.missingTopic.flatMap(view.assessment.step) {
+        finding.help = step.textWithLine
+      }
+      if view.cluster.formats.contains(.clusterAPI) {
+        finding.notes +=
+          reading.stepsForTemplates(changedBy: finding.fixes.first?.edits ?? []).map(\.value)
+          .uniqued
+      }
       return finding
     }
   }

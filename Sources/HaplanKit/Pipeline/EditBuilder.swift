@@ -113,9 +113,9 @@ struct EditBuilder {
         editor.edits(adding: timings, on: components, at: document.anchor)
       }
 
-    case .addFlags(let flags, let sections):
+    case .addFlags(let additions):
       // Sections in one mapping may need the same new keys, so they are added together.
-      return sections.grouped(by: \.span).map { edits(adding: flags, to: $0) }.allJoined
+      return additions.grouped(by: \.section.span).map(edits(adding:)).allJoined
 
     case .removeFlag:
       // The caller collects removals, and passes them to `removal(of:from:)`.
@@ -133,26 +133,31 @@ struct EditBuilder {
   }
 
   /// Returns the edits that add flags to sections whose keys all start from the same mapping.
-  private func edits(adding flags: [FlagAssignment], to sections: [Located<FlagSection>])
-    -> [TextEdit]?
-  {
-    guard let parent = sections.first?.span, let file = files[parent.file] else { return nil }
+  private func edits(adding additions: [SectionFlags]) -> [TextEdit]? {
+    guard let parent = additions.first?.section.span, let file = files[parent.file] else {
+      return nil
+    }
 
     var edits: [TextEdit] = []
     var data = JSONValue.object([])
-    for section in sections {
+    for addition in additions {
       // New flags imitate those that the section has.
-      let besideOthers = cluster.flagSets(in: section).last.flatMap { index in
-        flags.map {
+      let besideOthers = cluster.flagSets(in: addition.section).last.flatMap { index in
+        addition.flags.map {
           FlagEditing.set($0.name, to: $0.value, in: cluster.flagSets[index], file: file)
-        }
-        .allJoined
+        }.allJoined
       }
       if let besideOthers {
-        edits += besideOthers
-      } else {
-        data = data.merging(section.value.data(setting: flags))
+        // Sections that share one list through an alias need its flags once.
+        edits += besideOthers.filter { !edits.contains($0) }
+        continue
       }
+
+      let section = addition.section.value
+      let own = section.data(setting: addition.flags)
+      data = data.merging(
+        section.patchList.map { JSONValue.list([.text(DataMerge.document(own))]).nested(under: $0) }
+          ?? own)
     }
     if data.isEmpty { return edits }
 

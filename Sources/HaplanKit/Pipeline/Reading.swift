@@ -120,6 +120,11 @@ package struct Reading: Sendable {
         continue
       }
 
+      if Encryption.seals(file.bytes) {
+        reasons[file.id] = "the file is encrypted, and an edit would keep it from being decrypted"
+        continue
+      }
+
       // Removing comments is slow, so it only serves to confirm a match.
       if Self.isClusterDump(file), Self.isClusterDump(file.withoutComments) {
         reasons[file.id] =

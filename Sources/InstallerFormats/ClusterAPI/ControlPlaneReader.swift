@@ -76,6 +76,10 @@ struct ControlPlaneReader {
   func readSettings(_ spec: DataNode?, into part: inout ClusterFragment) {
     // The version may be a variable, so the kind shows the distribution and its defaults.
     part.stated.distribution = Self.distributions[kind].map { Located($0, place) }
+    if let spec, let config = InstallerConfig.clusterAPI(kind: kind, listsArguments: listsArguments)
+    {
+      part.addFlagSections(of: config, in: spec.span)
+    }
 
     switch kind {
     case "KubeadmControlPlane": readKubeadm(spec, into: &part)
@@ -114,9 +118,6 @@ struct ControlPlaneReader {
     }
     KubeadmClusterReader.read(
       settings, version: version, anchor: entry?.key.span ?? place, into: &part, facts: facts)
-    if let spec {
-      part.addFlagSections(of: .clusterAPI(listsArguments: listsArguments), in: spec.span)
-    }
     // The Cluster's values take precedence (bootstrap/kubeadm `reconcileTopLevelObjectSettings`).
     part.name = name
     part.endpoint = endpoint ?? part.endpoint
@@ -132,7 +133,6 @@ struct ControlPlaneReader {
       part.add(
         assignments: settings?.entry("extraArgs"), "serverConfig.\(key).extraArgs", of: component,
         facts)
-      addSection(of: component, at: [key, "extraArgs"], in: spec, to: &part)
     }
     let etcd = facts.mapping(config?["etcd"], "serverConfig.etcd")
     let custom = facts.mapping(etcd?["customConfig"], "serverConfig.etcd.customConfig")
@@ -146,15 +146,6 @@ struct ControlPlaneReader {
         secret.key.span)
     }
     setStacked(at: config?.entry("etcd")?.key.span ?? place, &part)
-  }
-
-  /// Records where an RKE2ControlPlane takes a component's lease timings. `keys` are below `serverConfig`.
-  private func addSection(
-    of component: Component, at keys: [String], in spec: DataNode?, to part: inout ClusterFragment
-  ) {
-    guard let spec, component.electsLeader else { return }
-    let section = FlagSection(of: component, at: ["serverConfig"] + keys, form: .assignmentList)
-    part.stated.flagSections.append(Located(section, spec.span))
   }
 
   private func readTalos(_ spec: DataNode?, into part: inout ClusterFragment) {

@@ -38,7 +38,9 @@ struct K0sctlReader {
     else { return nil }
     if version.hasPrefix(K0sctlFormat.k0sConfigGroup), kind.text == "ClusterConfig" {
       facts.check(root["spec"], by: .k0s, at: "spec")
-      return [controller(root["spec"], at: kind.valueSpan, single: nil, facts)]
+      var part = controller(root["spec"], at: kind.valueSpan, single: nil, facts)
+      part.addFlagSections(of: .k0s, in: root.span)
+      return [part]
     }
     guard version.hasPrefix(K0sctlFormat.group) else { return nil }
     if root["kind"] != nil, kind.text.inLowercase != "cluster" {
@@ -56,6 +58,7 @@ struct K0sctlReader {
     reader.part.name = root["metadata"]?.located("name")
     reader.single = reader.place(of: "single")
     reader.read()
+    reader.part.addFlagSections(of: .k0sctl, in: root.span)
     return [reader.part]
   }
 

@@ -173,7 +173,7 @@ package struct K3sCommand {
     let parsed = YAMLParser.parse(settings.text(at: program.span), in: input.file)
     var layers = K3sLayers.layers(for: tool, input)
     if let root = parsed.documents.first?.root, root.kind == .mapping {
-      layers.append(K3sLayers.Layer(file: input.file, document: root))
+      layers.append(K3sLayers.Layer(file: input.file, document: root, isCommand: true))
     }
     var reader = K3sReader(
       file: input.file, layers: K3sLayers(layers: layers), server: isAgent ? nil : program.span,

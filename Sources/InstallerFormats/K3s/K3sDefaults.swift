@@ -15,7 +15,7 @@ package enum K3sDefaults {
       set(.controllerManager, span, []), set(.scheduler, span, []),
       FlagSet.derivedMember(
         format: .k3s, tool: "k3s/RKE2", at: span,
-        known: InstallerDefaults.rancher.etcdFlags
+        known: Installer.k3s.etcdFlags
           + (startsNewCluster ? [("initial-cluster-state", "new")] : [])),
     ]
   }

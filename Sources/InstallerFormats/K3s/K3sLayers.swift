@@ -10,7 +10,11 @@ package struct K3sLayers {
     let file: SourceFile
     let document: DataNode
 
-    package init(file: SourceFile, document: DataNode) {
+    /// Whether the settings are the arguments of a command.
+    let isCommand: Bool
+
+    package init(file: SourceFile, document: DataNode, isCommand: Bool = false) {
+      self.isCommand = isCommand
       self.file = file
       self.document = document
     }
@@ -84,15 +88,24 @@ package struct K3sLayers {
     entries(key).last
   }
 
-  /// The sections that can take lease timings. A later layer replaces the list of an earlier one, so each is in
-  /// the layer that has the effective list, or else in the first.
-  var flagSections: [Located<FlagSection>] {
-    Component.electing.flatMap(InstallerConfig.k3s.sections).compactMap { section in
-      guard let entry = entry(section.keys[0]) else {
+  /// Returns the sections of a config that can take flags. A later layer replaces the list of an earlier one, so each
+  /// is in the layer that has the effective list, or else in the first.
+  func flagSections(of config: InstallerConfig) -> [Located<FlagSection>] {
+    config.sections.compactMap { section in
+      guard let entry = entry(section.keys[0]),
+        let layer = layers.last(where: { $0.file.id == entry.file.id })
+      else {
         return layers.first.map { Located(section, $0.document.span) }
       }
-      let written = FlagSection(of: section.component, at: [entry.key.text], form: section.form)
-      return layers.last { $0.file.id == entry.file.id }.map { Located(written, $0.document.span) }
+
+      var written = section
+      written.keys = [entry.key.text]
+      if layer.isCommand {
+        (written.form, written.place) = (
+          .repeatedArgument, "the server's arguments in \(layer.file.name)"
+        )
+      }
+      return Located(written, layer.document.span)
     }
   }
 

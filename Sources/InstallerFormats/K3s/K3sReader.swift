@@ -52,7 +52,7 @@ package struct K3sReader {
     readToken(into: &part)
     readDatastore(into: &part)
     readComponentArguments(into: &part)
-    part.stated.flagSections = layers.flagSections
+    part.stated.flagSections = layers.flagSections(of: tool == .rke2 ? .rke2 : .k3s)
     validateDisableEtcd()
     removeDisabledComponents(of: node, from: &part)
     addAPIAddresses(to: &part)

@@ -17,6 +17,7 @@ struct KopsClusterReader {
     reader.readSubnets()
     reader.readEtcd()
     reader.readComponents()
+    reader.part.addFlagSections(of: .kOps, in: document.span)
     part = reader.part
   }
 

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import ComponentFormats
 package import FormatSupport
 internal import Syntax
 
@@ -30,6 +31,7 @@ package enum KubeKeyFormat: Format {
 struct KubeKeyConfig {
   static let kind = "Config"
 
+  private let root: DataNode
   private let spec: DataNode
   private let facts: FactReader
 
@@ -49,7 +51,7 @@ struct KubeKeyConfig {
       .filter { $0.id != input.file.id }.flatMap { documents(FormatInput(parsing: $0)) }
     }
     guard found.count == 1, let spec = found[0].0["spec"] else { return nil }
-    self.spec = spec
+    (root, self.spec) = (found[0].0, spec)
     facts = FactReader(found[0].1, isRunnable: false)
   }
 
@@ -65,12 +67,31 @@ struct KubeKeyConfig {
       part.etcdHosts = []
       part.endpointPolicy = nil
       part.etcdAnchor = type.span
-      part.setStacked(at: type.span)
+      part.flagSets.removeAll { $0.component == .etcd }
+      part.setKubeadmEtcd(at: type.span)
+    } else {
+      part.addEtcdFields(of: .kubeKey4, in: spec["etcd"]?["env"], facts)
     }
+    readFlags(into: &part)
     let endpointEntry = kubernetes?.entry("control_plane_endpoint")
     readAPIEndpoint(endpointEntry?.value, at: endpointEntry?.key.span ?? part.anchor, into: &part)
     facts.moveMarksAndMissingFacts(to: &part)
     if facts.file.id != part.anchor.file { part.includedFiles.append(facts.file.id) }
+  }
+
+  /// Reads each component's `extra_args`, which KubeKey copies into kubeadm's config.
+  private func readFlags(into part: inout ClusterFragment) {
+    part.addFlagSections(of: .kubeKey4, in: root.span)
+    for section in InstallerConfig.kubeKey4.sections where !section.hasFields {
+      let settings = section.keys.dropLast().reduce(root) { $0?[$1] }
+      if section.component.electsLeader {
+        part.addDerived(section.component, [("leader-elect", "true")])
+      }
+      part.addUnresolvedFlags(of: section.component, in: settings)
+      part.add(
+        mapping: settings?.entry("extra_args"), section.keys.dropFirst().joined(separator: "."),
+        of: section.component, by: "KubeKey", facts)
+    }
   }
 
   private func readAPIEndpoint(_ node: DataNode?, at span: Span, into part: inout ClusterFragment) {
@@ -95,5 +116,35 @@ struct KubeKeyConfig {
         part.stated.kubeletPath = Located(.machine(first.name), span)
       }
     }
+  }
+}
+
+extension ClusterFragment {
+  /// Records that kubeadm runs etcd, with etcd's own timings instead of those of KubeKey's units.
+  mutating func setKubeadmEtcd(at span: Span) {
+    setStacked(at: span)
+    addDerived(
+      .etcd, EtcdTiming.Defaults.etcd.flags, at: span,
+      absence: .isUnknown("kubeadm sets additional flags"))
+  }
+
+  /// Reads the keys that set etcd's timings in a KubeKey config, and some `others`, by flag name.
+  mutating func addEtcdFields(
+    of config: InstallerConfig, and others: [String: String] = [:], in settings: DataNode?,
+    _ facts: FactReader
+  ) {
+    guard case .fields(let timings) = config.sections.first(where: { $0.component == .etcd })?.form
+    else { return }
+
+    let fields = timings.merging(others) { own, _ in own }
+    let flags = fields.compactMap { name, key -> Flag? in
+      guard let entry = settings?.entry(key), let text = facts.scalar(entry.value, "etcd.\(key)")
+      else { return nil }
+      return Flag(name, facts.flagValue(text), in: entry)
+    }
+    add(
+      flags.sorted { $0.nameSpan < $1.nameSpan }, of: .etcd, .namedFields(fields),
+      at: etcdAnchor ?? anchor,
+      absence: .isUnknown("KubeKey sets additional flags"))
   }
 }

@@ -20,7 +20,9 @@ struct KubeKeyReader {
       part: ClusterFragment(format: .kubekey, anchor: kind.valueSpan, isWhole: true), facts: facts)
     reader.part.name = root["metadata"]?.located("name")
     switch kind.text {
-    case "Cluster": reader.readCluster()
+    case "Cluster":
+      reader.readCluster()
+      reader.part.addFlagSections(of: .kubeKey3, in: root.span)
     case "Inventory": reader.readInventory()
     default:
       return facts.skipDocument("the KubeKey kind \(kind.text.prefix(60)) does not define hosts")
@@ -210,7 +212,7 @@ extension KubeKeyReader {
     let type = facts.fact(settings?["type"], "etcd.type")
     switch type?.value {
     case "kubeadm":
-      part.setStacked(at: type?.span ?? part.anchor)
+      part.setKubeadmEtcd(at: type?.span ?? part.anchor)
     case "external":
       part.topology = Located(.external, type?.span ?? part.anchor)
       let external = facts.mapping(settings?["external"], "etcd.external")
@@ -220,29 +222,15 @@ extension KubeKeyReader {
       part.endpointPolicy = Located(.all, place ?? part.anchor)
       addEtcdDefaults()
     }
-    readTimings(settings)
+    part.addEtcdFields(
+      of: .kubeKey3, and: ["quota-backend-bytes": "quotaBackendBytes"], in: settings, facts)
   }
 
   /// Adds the timings of the etcd units that KubeKey writes.
   private mutating func addEtcdDefaults() {
     part.addDerived(
-      .etcd, InstallerDefaults.kubeKey.etcdFlags, at: part.etcdAnchor,
+      .etcd, Installer.kubeKey.etcdFlags, at: part.etcdAnchor,
       absence: .isUnknown("KubeKey sets additional flags"))
-  }
-
-  private mutating func readTimings(_ settings: DataNode?) {
-    let fields = [
-      ("heartbeatInterval", "heartbeat-interval"), ("electionTimeout", "election-timeout"),
-      ("quotaBackendBytes", "quota-backend-bytes"),
-    ]
-    let flags = fields.compactMap { key, name -> Flag? in
-      guard let entry = settings?.entry(key), let text = facts.scalar(entry.value, "etcd.\(key)")
-      else { return nil }
-      return Flag(name, facts.flagValue(text), in: entry)
-    }
-    part.add(
-      flags, of: .etcd, .namedFields(Dictionary(uniqueKeysWithValues: fields.map { ($1, $0) })),
-      at: part.etcdAnchor ?? part.anchor, absence: .isUnknown("KubeKey sets additional flags"))
   }
 
   /// Reads the API endpoint: HAProxy on every worker, kube-vip on the control-plane nodes, or an

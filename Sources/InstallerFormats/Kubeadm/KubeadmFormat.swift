@@ -211,7 +211,11 @@ extension KubeadmReader {
         document, version: version, anchor: place, into: &part, facts: facts)
       if version >= .v1beta1 {
         part.addFlagSections(
-          of: .kubeadm(listsArguments: version.listsArguments), in: document.span)
+          of: version.listsArguments ? .kubeadmV1beta4 : .kubeadmV1beta3, in: document.span)
+      }
+      // kubeadm rejects settings for a local etcd beside an external one.
+      if part.topology?.value == .external {
+        part.stated.flagSections.removeAll { $0.value.component == .etcd }
       }
       if kind == .master { part.readKubeadm(master: document, facts) }
     }

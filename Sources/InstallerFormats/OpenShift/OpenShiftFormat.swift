@@ -189,7 +189,7 @@ struct InstallConfigReader {
       ["azure", "ibmcloud"].contains($0.key.text)
     }) {
       part.addDerived(
-        .etcd, InstallerDefaults.openShiftOnSlowDisks.etcdFlags, at: platform.key.span,
+        .etcd, Installer.openShiftOnSlowDisks.flags, at: platform.key.span,
         absence: .isUnknown("OpenShift sets additional flags"))
     }
   }

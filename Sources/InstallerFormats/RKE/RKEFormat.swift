@@ -32,6 +32,7 @@ struct RKEReader {
       root: root, part: ClusterFragment(format: .rke, anchor: nodes.key.span, isWhole: true),
       facts: facts)
     reader.read(nodes)
+    reader.part.addFlagSections(of: .rke, in: root.span)
     return [reader.part]
   }
 
@@ -110,7 +111,7 @@ struct RKEReader {
     part.endpointPolicy = Located(.all, place ?? part.anchor)
     // cluster/defaults.go.
     part.addDerived(
-      .etcd, InstallerDefaults.rancher.etcdFlags, at: part.etcdAnchor,
+      .etcd, Installer.rke.etcdFlags, at: part.etcdAnchor,
       absence: .isUnknown("RKE sets additional flags"))
   }
 

@@ -40,6 +40,7 @@ struct TalhelperReader {
     TalosCluster.setStacked(at: anchor, &part)
     guard let items = facts.items(document["nodes"], "nodes") else { return part }
     let isRecent = TalosDeniedArguments.isRecent(talosVersion?.value ?? "")
+    part.addFlagSections(of: .talhelper(hasDocuments: isRecent), in: document.span)
     func layer(_ list: DataNode?, _ name: String) -> Layer {
       self.layer(list, name, isRecent: isRecent, &part)
     }

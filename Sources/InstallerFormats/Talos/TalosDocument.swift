@@ -251,15 +251,15 @@ enum TalosMachineReader {
     return part
   }
 
-  /// Returns the sections that can take lease timings: in a component's own document, or else in the main one.
+  /// Returns the sections that can take flags: in a component's own document, or else in the main one.
   private static func flagSections(in documents: [DataNode]) -> [Located<FlagSection>] {
-    TalosDocument.components.filter(\.component.electsLeader).flatMap { kind, _, component in
-      if let own = documents.first(where: { $0["kind"]?.text == kind }) {
-        return [Located(FlagSection(of: component, at: ["extraArgs"], form: .mapping), own.span)]
+    let sections = (InstallerConfig.talosDocuments.sections + InstallerConfig.talos.sections)
+      .compactMap { section in
+        documents.first { $0["kind"]?.text == section.documentKind }.map {
+          Located(section, $0.span)
+        }
       }
-      guard let main = documents.first(where: { $0["kind"] == nil }) else { return [] }
-      return InstallerConfig.talos.sections(of: component).map { Located($0, main.span) }
-    }
+    return sections.uniqued(by: \.value.component)
   }
 
   /// Returns the fragment for a control-plane machine config, or `nil` for a worker.

@@ -24,7 +24,7 @@ extension Migrator {
     -> MigrationReport
   {
     let (tool, evidence) = chosenTool(for: [cluster])
-    guard tool != .other else { throw unsupported(in: [cluster]) }
+    guard tool.installer.hasRecoveryPage else { throw unsupported(in: [cluster]) }
     for name in dead { try Self.requireStatedIdentity(of: name, in: cluster) }
     var withMembers = self
     withMembers.dead = dead.filter { cluster.nodeWithoutMember($0) == nil }

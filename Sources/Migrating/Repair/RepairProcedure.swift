@@ -86,7 +86,7 @@ extension ManagingTool {
   /// The procedure for each state. A dead member has none if `migrate` plans a full runbook for it.
   package var procedures: [RepairProcedure.State: RepairProcedure] {
     switch self {
-    case .other: [:]
+    case .rke, .kubeKey, .kubeOne, .sealos, .kind, .eksAnywhere, .omni, .other: [:]
     case .etcd: RepairProcedure.etcd
     case .kubeadm: RepairProcedure.kubeadm
     case .kubespray: RepairProcedure.kubespray

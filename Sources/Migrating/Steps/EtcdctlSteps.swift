@@ -241,7 +241,7 @@ extension MigrationContext {
     step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.precheck = [health(before)]
     step.run = [requireMembers(before)] + (isAlive ? ["require_follower \(key(index))"] : [])
-    if !isAlive, tool == .none, let witness = migration.liveVoters(before).first {
+    if !isAlive, tool == .etcdctl, let witness = migration.liveVoters(before).first {
       step.run += [on(self.member(witness).host, "sudo true"), requireManualEtcd(on: witness)]
     }
     step.run.append("again etcdctl member remove \(oldID(index))")

@@ -9,7 +9,7 @@ struct MigrationContext {
   let migration: Migration
   let sides: MigrationSides
   let balancers: BalancerChanges
-  let tool: MigrationTool
+  let tool: Installer.Runbook
   let from: Cluster
   let to: Cluster
   /// Changes to settings that no other step makes, as imperatives.

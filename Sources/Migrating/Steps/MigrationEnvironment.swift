@@ -182,7 +182,7 @@ extension MigrationContext {
   var etcdctlHost: String? {
     guard certificateFiles.isStated else { return nil }
     let members = retained.map(member).filter { $0.peerURL.hasPrefix("https") }
-    let hasUnits = tool == .none && from.hasUnit(of: .etcd)
+    let hasUnits = tool == .etcdctl && from.hasUnit(of: .etcd)
     return (members.first { !$0.isStacked } ?? (hasUnits ? members.first : nil))?.host
   }
 
@@ -213,7 +213,7 @@ extension MigrationContext {
         return .pod(member(first).nodeWord(after: "etcd-"))
       }
       return .ssh(host: member(first).host, name: member(first).machine)
-    case .none: return .directAccess
+    case .etcdctl: return .directAccess
     }
   }
 }

@@ -83,7 +83,7 @@ extension MigrationContext {
             + "inventory afterward"
         )
       }
-    case .kubeadm, .none: return nil
+    case .kubeadm, .etcdctl: return nil
     }
   }
 

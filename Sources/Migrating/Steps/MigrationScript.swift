@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// Converts a migration's moves into runbook steps.
@@ -16,7 +17,7 @@ extension MigrationContext {
   private var openingSteps: [Step] {
     let start = migration.start
     var steps = [snapshot(start), freeze(start)]
-    guard tool == .none || tool == .kubeadm else { return steps }
+    guard tool == .etcdctl || tool == .kubeadm else { return steps }
     // Prepare every new machine before the first membership change.
     for step in migration.steps {
       if case .addLearner(let index) = step.move { steps.append(certificates(index, start)) }
@@ -25,7 +26,7 @@ extension MigrationContext {
   }
 
   private var moves: [Step] {
-    guard tool == .none || tool == .kubeadm else { return operatorMoves }
+    guard tool == .etcdctl || tool == .kubeadm else { return operatorMoves }
     let lastPromotion = migration.steps.lastIndex {
       if case .promote = $0.move { true } else { false }
     }

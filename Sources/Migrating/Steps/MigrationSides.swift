@@ -32,7 +32,7 @@ struct MigrationSides {
   /// adds and removes a machine's API server and member together, and kubespray also rewrites
   /// `--etcd-servers` on every run.
   init(
-    _ matching: MigrationMatching, dead: Set<String>, tool: MigrationTool
+    _ matching: MigrationMatching, dead: Set<String>, tool: Installer.Runbook
   ) throws(Refusal) {
     self.matching = matching
     from = matching.from

@@ -28,8 +28,8 @@ package struct Migrator {
   /// Returns the name of the installer that manages these clusters, if `migrate` does not support it.
   package func unsupportedInstaller(of clusters: [Cluster]) -> String? {
     let tool = chosenTool(for: clusters).tool
-    guard MigrationTool(tool) == nil else { return nil }
-    let format = clusters.flatMap(\.formats).first { $0.traits.membership == .otherTool }
+    guard tool.installer.runbook == nil else { return nil }
+    let format = clusters.flatMap(\.formats).first { $0.has(.managesEtcd) }
     return (tool == .other ? format?.rawValue : nil) ?? tool.rawValue
   }
 
@@ -175,7 +175,7 @@ package struct Migrator {
       throw Refusal(
         "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }
-    guard let tool = MigrationTool(chosenTool(for: [from, to]).tool) else {
+    guard let tool = chosenTool(for: [from, to]).tool.installer.runbook else {
       throw unsupported(in: [from, to])
     }
     let sides = try MigrationSides(
@@ -194,7 +194,7 @@ package struct Migrator {
     report.name = context.to.name
     report.from = Self.summary(context.from)
     report.to = Self.summary(context.to)
-    report.tool = context.tool == .none ? nil : context.tool.title
+    report.tool = context.tool == .etcdctl ? nil : context.tool.title
     report.toolEvidence = chosenTool(for: [context.from, context.to]).evidence
     report.notices =
       context.sides.notices + replacementNotices(context.sides) + context.balancerNotices
@@ -212,7 +212,7 @@ package struct Migrator {
     }
     guard context.hasWork else { return report }
     report.explainSharedAddresses(of: context.sides.members + context.sides.servers)
-    if context.addsMembersManually, context.tool == .none || context.tool == .kubeadm {
+    if context.addsMembersManually, context.tool == .etcdctl || context.tool == .kubeadm {
       report.warnings += context.sides.members.nameRequest
     }
     report.environment =

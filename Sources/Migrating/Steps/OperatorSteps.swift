@@ -13,7 +13,7 @@ extension MigrationContext {
       kubespray(&step, joining: names, states[0])
     case .kops: kops(&step, joining: names)
     case .clusterAPI: scale(&step, states)
-    case .kubeadm, .none: break
+    case .kubeadm, .etcdctl: break
     }
     return step
   }
@@ -29,7 +29,7 @@ extension MigrationContext {
       step.run = (final.map(switchEtcdctl) ?? []) + [requireMembers(states[0])] + step.run
     case .kops: kops(&step, leaving: names)
     case .clusterAPI: scale(&step, states)
-    case .kubeadm, .none: break
+    case .kubeadm, .etcdctl: break
     }
     return step
   }

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// Steps for manually managed API servers.

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// The shell functions of a runbook, and the chaining that makes its blocks safe to paste. They
@@ -26,12 +27,12 @@ enum Shell {
   }
 
   /// Returns the definitions of the functions that a tool's steps use, each after those it calls.
-  static func functions(for tool: MigrationTool) -> [String] {
+  static func functions(for tool: Installer.Runbook) -> [String] {
     switch tool {
     case .kops: stepFunctions
     case .clusterAPI: stepFunctions + [requireReplicas]
     case .kubespray: stepFunctions + lookupFunctions + [requireEtcd, requireNotFirst]
-    case .kubeadm, .none: stepFunctions + lookupFunctions + [requireEtcd, requireFollower]
+    case .kubeadm, .etcdctl: stepFunctions + lookupFunctions + [requireEtcd, requireFollower]
     }
   }
 

@@ -178,7 +178,7 @@ extension MigrationContext {
   var afterwards: [String] {
     var list: [String] = []
     switch tool {
-    case .none:
+    case .etcdctl:
       list += [
         "update ETCD_INITIAL_CLUSTER on every member (etcd reads it only if its data directory is empty)",
         "update the inventory, Terraform or any other config that describes the machines",
@@ -190,7 +190,7 @@ extension MigrationContext {
       list.append("update the manifest in your repository to match the cluster")
     }
     let dead = sides.members.indices.filter { !isAlive($0) }
-    if !dead.isEmpty, tool == .none {
+    if !dead.isEmpty, tool == .etcdctl {
       let names = dead.map { member($0).label }.joined(separator: ", ")
       list.insert(
         "\(names): if the old machine comes back, move /var/lib/etcd aside before starting etcd",

@@ -22,7 +22,7 @@ package enum ArtifactTool: String, Sendable, CaseIterable {
 
   /// Whether the tool runs an etcd member on every control-plane node. These tools also disable anonymous
   /// requests, so a load balancer cannot read `/readyz`.
-  var embedsEtcd: Bool { [.k3s, .rke2, .talos].contains(self) }
+  var embedsEtcd: Bool { ManagingTool(option: rawValue)?.installer.etcdHosts == .embedded }
 
   var balancerKind: LoadBalancer.Kind? { LoadBalancer.Kind(rawValue: rawValue) }
 }

@@ -20,7 +20,7 @@ extension PlanTimings {
 
   /// The prices of the changes, each as a clause.
   var tradeOffs: [String] {
-    let restart = leases?.shortensRenewDeadline == true ? tool?.effectOfLostLease : nil
+    let restart = leases?.shortensRenewDeadline == true ? tool?.installer.effectOfLostLease : nil
     let leaderLoss = mayRestartWithEtcdLeader ? Stall.restartAfterLeaderLoss : nil
     return [leases?.tradeOff, reasonForLongLease, restart, leaderLoss, etcdTradeOff].compactMap(
       \.self)

@@ -92,7 +92,7 @@ extension PlanEvaluation {
   /// if the input states the timings, or if the cluster already runs with the slower ones.
   private var withEtcdDefaults: PlanEvaluation? {
     let installerDefaults =
-      (request.installer == .kubespray ? InstallerDefaults.kubespray.etcd : nil)
+      (request.installer == .kubespray ? Installer.kubespray.defaults?.etcd : nil)
       ?? assessment.cluster.defaultEtcdTiming
     guard installerDefaults != .etcd, !request.settings.statesEtcdTimings,
       !request.hasSlowEtcdByDefault

@@ -106,6 +106,7 @@ struct MachinePoolReader {
 
     let (list, isComplete) = rancherPools.hosts(field: "machinePools")
     part.addMachines(ofPools: list, facts: facts, statedAt: isComplete ? pools.key.span : nil)
+    part.addFlagSections(of: .rancher, in: settings.span)
     let global = facts.mapping(settings["machineGlobalConfig"], "machineGlobalConfig")
     // A config without a selector applies to every machine.
     let selected = (settings["machineSelectorConfig"]?.children ?? []).filter {

@@ -192,12 +192,10 @@ package struct TerraformMachines {
     } else {
       part.stated.otherDatastore = Located("another datastore", place)
     }
-    // kube-hetzner installs k3s or RKE2, whose etcd timings are not etcd's defaults.
-    if isTool, hasEtcd, members.isEmpty {
-      part.flagSets += K3sDefaults.embedded(at: place).filter { $0.component == .etcd }
-    }
     if isTool { part.identities = ["terraform/\(place.start)"] }
-    if isTool || words.hasNodeLocalBalancing {
+    // kube-hetzner installs k3s by default.
+    if let distribution = words.distribution ?? (isTool ? .k3s : nil) {
+      part.stated.management = Management(distribution, evidence: .config)
       part.stated.kubeletPath = Located(.everyServer, place)
       part.addAnonymousAuthDisabled()
     }

@@ -222,8 +222,8 @@ struct TerraformWords {
   private(set) var callsLocalModule = false
   /// Whether `master` means a Kubernetes machine.
   fileprivate(set) var isAboutKubernetes = false
-  /// Whether the distribution's kubelets know every API server.
-  private(set) var hasNodeLocalBalancing = false
+  /// The distribution that the files install. Its kubelets know every API server, and it manages etcd itself.
+  private(set) var distribution: ManagingTool?
   private(set) var usesAzure = false
   /// Whether the bpg/proxmox provider is used.
   private(set) var usesProxmox = false
@@ -256,7 +256,7 @@ struct TerraformWords {
     (usesAzure, usesProxmox) = (has("azurerm"), has("proxmox_virtual_environment", "bpg/proxmox"))
     let hasK3s = has("k3s")
     let hasServers = hasK3s || has("rke2")
-    hasNodeLocalBalancing = hasServers || has("talos")
+    distribution = has("rke2") ? .rke2 : hasK3s ? .k3s : has("talos") ? .talos : nil
     callsNodesServers = hasServers && has("agent_")
     hasDatastore = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
   }

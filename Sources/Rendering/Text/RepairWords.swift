@@ -32,7 +32,7 @@ extension Damage {
   /// Returns the repair as an instruction. Bringing a machine back always comes before replacing it.
   package func advice(_ tool: ManagingTool?, input: CommandInput) -> String {
     func migrate(_ flags: [String] = []) -> String {
-      guard tool != .other else { return "see `haplan explain recovery`" }
+      guard tool?.installer.hasRecoveryPage != false else { return "see `haplan explain recovery`" }
       return "run `\(SuggestedCommand(["migrate"], input: input, trailing: flags).text)`"
     }
     func dead(_ names: [String]) -> [String] { ["--dead", names.joined(separator: ",")] }
@@ -69,7 +69,7 @@ extension Damage {
         } else {
           "\(needed) of \(Words.listed(silent))"
         }
-      let method = tool?.recoveryMethod.map { ", which uses \($0)" } ?? ""
+      let method = tool?.installer.recoveryMethod.map { ", which uses \($0)" } ?? ""
       return
         "bring \(some) back, which restores quorum; only if \(silent.count == 1 ? "it is" : "they are") gone for good, "
         + migrate(dead(silent) + ["--recover"]) + method

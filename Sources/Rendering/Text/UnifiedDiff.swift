@@ -9,11 +9,9 @@ package struct UnifiedDiff {
 
   /// The patch, which is empty if nothing differs.
   package private(set) var bytes: [UInt8] = []
-  /// Whether a changed line has a secret, which the patch therefore contains.
+  /// Whether a changed line has a secret, or a line that `git apply` needs to place a hunk. Such a patch must not
+  /// be printed.
   package private(set) var exposesSecret = false
-  /// Whether a hunk lacks the context that places it, so that `git apply` would reject it or append
-  /// it to the file. Such a patch must not be printed.
-  package private(set) var lacksContext = false
 
   private let before: [ArraySlice<UInt8>]
   private let after: [ArraySlice<UInt8>]
@@ -112,7 +110,7 @@ package struct UnifiedDiff {
       trail < following.count ? trail : Self.contextLines)
     let lead = preceding.reversed().prefix(while: isPrintable).count
     if trail == 0, !following.isEmpty || lead == 0 && before.count == 1 && first.old.isEmpty {
-      lacksContext = true
+      exposesSecret = true
     }
     let old = (first.old.lowerBound - lead)..<(last.old.upperBound + trail)
     let new = (first.new.lowerBound - lead)..<(last.new.upperBound + trail)

@@ -9,6 +9,7 @@ struct CheckEntry {
   let message: String
   var notes: [String] = []
   var help: String?
+  var checklist: Checklist?
   var fixes: [Finding.FixEdits] = []
   let path: String
   /// The source range, or `nil` for the whole file.
@@ -30,7 +31,7 @@ extension CheckEntry {
   init(_ finding: Finding, _ files: FileTexts) {
     self.init(
       severity: finding.severity, rule: finding.rule, message: finding.message,
-      notes: finding.allNotes, help: finding.help,
+      notes: finding.allNotes, help: finding.help, checklist: finding.checklist,
       fixes: finding.fixes,
       path: files.file(finding.span.file)?.path ?? "", span: finding.span,
       place: files.place(finding.span),

@@ -183,6 +183,11 @@ package enum CheckText {
     for note in entry.notes {
       lines += terminal.labeled("  = note", .place, note, indent: labelWidth)
     }
+    if let checklist = entry.checklist {
+      lines += terminal.labeled("help", .help, checklist.introduction + ":", indent: 6)
+      lines += checklist.lines(isFixable: !entry.fixes.isEmpty, indent: 2, on: terminal)
+      return lines.joined(separator: "\n") + "\n"
+    }
     if let help = entry.help { lines += terminal.labeled("help", .help, help, indent: 6) }
 
     for fix in entry.fixes {

@@ -1,6 +1,7 @@
 package import ClusterModel
 internal import FaultTolerance
 package import Rendering
+package import Rules
 internal import Syntax
 
 /// Renders the outcome of `improve --write` and `check --fix`: the changes, the new verdict, and what is left.
@@ -30,6 +31,10 @@ package enum FixText {
     package let text: String
     /// The lines to paste, which are never wrapped.
     package let lines: [String]
+    /// The numbered steps that `text` leads to.
+    package var checklist: Checklist?
+    /// Whether `--unsafe-fixes` makes those of the steps that have a fix.
+    package var isFixable = false
 
     package init(place: String, text: String, lines: [String] = []) {
       self.place = place
@@ -69,10 +74,40 @@ package enum FixText {
       let assessment = Assessment(cluster)
       let original = originals.first { $0.name == cluster.name }
       let isUnchanged = original.map { Assessment($0).verdict } == assessment.verdict
+      let failover = original.map { failoverLines(from: $0, to: cluster, on: terminal) } ?? []
+      if isUnchanged, !failover.isEmpty { return failover }
+
       let headline = Headline(assessment, adverb: isUnchanged ? "still" : "now")
-      return terminal.fitted(headline.sentence, first: "", rest: "  ")
+      return terminal.fitted(headline.sentence, first: "", rest: "  ") + failover
     }
     return lines.isEmpty ? [] : [block(lines)]
+  }
+
+  /// Returns the block with the failover time before and after, for each cluster that has a limit on it.
+  package static func failovers(of clusters: [Cluster], originals: [Cluster], on terminal: Terminal)
+    -> [String]
+  {
+    let lines = clusters.flatMap { cluster in
+      originals.first { $0.name == cluster.name }.map {
+        failoverLines(from: $0, to: cluster, on: terminal)
+      } ?? []
+    }
+    return lines.isEmpty ? [] : [block(lines)]
+  }
+
+  private static func failoverLines(from old: Cluster, to new: Cluster, on terminal: Terminal)
+    -> [String]
+  {
+    guard let change = FailoverChange(from: old, to: new) else { return [] }
+
+    let label = "  Trade-off  "
+    let margin = Terminal.padded("", label.count)
+    let headline =
+      "\(new.name): controller failover \(change.before) s → \(change.after) s (limit: \(change.limit))"
+    return terminal.fitted(headline, first: "", rest: "  ")
+      + change.tradeOffs.enumerated().flatMap {
+        terminal.fitted($1, first: $0 == 0 ? label : margin, rest: margin + "  ")
+      }
   }
 
   /// Returns the block of tasks, if there are any.
@@ -84,6 +119,7 @@ package enum FixText {
         firstLine: terminal.width - DisplayWidth.of(place) - 4)
       return ["  \(terminal.theme.paint(place, .place))  \(wrapped[0])"]
         + wrapped.dropFirst().map { "    " + $0 } + task.lines.map { "      " + Visible.text($0) }
+        + (task.checklist?.lines(isFixable: task.isFixable, indent: 4, on: terminal) ?? [])
     }
     return lines.isEmpty ? [] : [block([terminal.theme.paint(remainderHeading, .strong)] + lines)]
   }

@@ -76,7 +76,7 @@ struct ImproveOutlook {
     }
     lines += .init("Not met", requirements(.notMet))
     lines += .init("Not proven", requirements(.notProven))
-    lines += .init("Trade-off", tradeOffs + [shorterRenewDeadline].compactMap(\.self))
+    lines += .init("Trade-off", tradeOffs + failoverTradeOffs)
     lines += .init("Alternative", [alternative])
     lines += .init(
       "Note", [before.change.flatMap { ImprovementWording.shortage(in: $0.improvement) }, witness])
@@ -143,18 +143,9 @@ struct ImproveOutlook {
     }
   }
 
-  /// The price of meeting that limit.
-  private var shorterRenewDeadline: String? {
-    func deadline(in cluster: Cluster) -> Int64? {
-      cluster.invocations.filter(\.component.electsLeader)
-        .compactMap { LeaderElection($0).renewDeadline.value }.min()
-    }
-
-    guard newTakeoverTime != nil, let old = deadline(in: before.assessment.cluster),
-      let new = deadline(in: result.cluster), new < old
-    else { return nil }
-    return "a leader restarts if it cannot reach the API for \(GoDuration.format(new)) "
-      + "instead of \(GoDuration.format(old))"
+  /// The price of a shorter failover.
+  private var failoverTradeOffs: [String] {
+    FailoverChange(from: before.assessment.cluster, to: result.cluster)?.tradeOffs ?? []
   }
 
   /// Returns the requirements that still have a status after the changes to make by hand.

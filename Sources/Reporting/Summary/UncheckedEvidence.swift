@@ -84,7 +84,7 @@ extension Cluster {
 
   /// Returns the certificates that were not read, on the control-plane nodes and on etcd's machines.
   private func uncheckedCertificates(servers: [String]) -> [Unchecked.Upkeep] {
-    if distribution?.renewsCertificates == true { return [] }
+    if distribution?.installer.renewsCertificates == true { return [] }
 
     let onDisk = certificates.filter(\.isOnDisk)
     let readServers = onDisk.filter { !$0.role.isOfMember }.map(\.machine)

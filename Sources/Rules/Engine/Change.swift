@@ -9,12 +9,26 @@ package enum Change: Hashable, Sendable {
   /// Sets the leader election timings of components in a spec or a description that has none for them.
   case addLeaseTimings(LeaseTimings, on: [Component], in: MachineDocument)
   /// Adds flags to sections of an installer's config, and creates the sections that do not exist.
-  case addFlags([FlagAssignment], to: [Located<FlagSection>])
+  case addFlags([SectionFlags])
   /// Removes every mention of a flag from a flag set.
   case removeFlag(flagSet: Int, name: String)
   /// Changes the backends or health check of the load balancer at an index of `Cluster.balancers`.
   case changeBalancer(Int, BalancerChange)
   case replaceText(Span, String)
+
+  /// The flags that the change adds to sections.
+  var addedFlags: [SectionFlags] { if case .addFlags(let added) = self { added } else { [] } }
+}
+
+/// Flags for one section of an installer's config.
+package struct SectionFlags: Hashable, Sendable {
+  package let flags: [FlagAssignment]
+  package let section: Located<FlagSection>
+
+  init(_ flags: [FlagAssignment], in section: Located<FlagSection>) {
+    self.flags = flags
+    self.section = section
+  }
 }
 
 /// The changes that fix one finding. They are applied together or not at all.
@@ -35,6 +49,8 @@ package struct Fix: Hashable, Sendable {
   package let changes: [Change]
   /// The values in `changes` that no input gives. They are marked as placeholders in the file.
   package internal(set) var madeUp: [MadeUpValue] = []
+  /// Whether the fix is one item of a `Checklist`. The finding then remains, and offers the next item as its fix.
+  package internal(set) var isPrerequisite = false
 
   package init(_ title: String, safety: Safety, _ changes: [Change]) {
     self.title = title

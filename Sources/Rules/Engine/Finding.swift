@@ -41,6 +41,8 @@ package struct Finding: Sendable {
   package var listsMembersInSpec = false
   /// For an unused suppression, the `SuppressedFinding.wording` of each rule name that its fix removes.
   package var unusedSuppressions: [String] = []
+  /// The help as a list, if it has several changes to settings.
+  package var checklist: Checklist?
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
   /// The fix that the recommended command applies to this finding. It may differ from `fixes`,

@@ -222,6 +222,7 @@ package enum RuleEngine {
     finding.missingTopic = violation.missingTopic
     finding.listsMembersInSpec = violation.listsMembersInSpec
     finding.helpSteps = violation.helpSteps
+    finding.checklist = violation.checklist
     finding.groupMessage = violation.groupMessage
     return finding
   }

@@ -45,6 +45,8 @@ package struct Violation: Sendable {
   package var help: String?
   /// The message for several violations together. Set it only if each `related` location has the fault too.
   var groupMessage: String?
+  /// The help as a list, if it has several changes to settings.
+  var checklist: Checklist?
   /// The changes that `help` joins, if it is the verified advice.
   var helpSteps: [String] = []
   /// Whether the remedy is a change of topology. The verified advice then replaces `help`.

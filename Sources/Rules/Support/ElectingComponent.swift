@@ -179,13 +179,14 @@ final class ElectingComponent {
   private func change(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> Change? {
     let value = text(of: nanoseconds, for: timing)
 
-    // Some of kubespray's variables are in other mappings than their neighbors.
+    // A timing that has a key of its own goes there, and not among the arguments beside another timing.
     let fields = view.cluster.stated.flagSections.first {
       $0.value.component == invocation.component && $0.value.hasFields
         && $0.value.takes(flag(timing))
     }
-    if let fields, timing == .retryPeriod, !view.isWritten(flag(timing), in: invocation) {
-      return .addFlags([FlagAssignment(flag(timing), value)], to: [fields])
+    let hasKeyBeside = timing != .retryPeriod && place([.lease, .renewDeadline]) != nil
+    if let fields, !hasKeyBeside, !view.isWritten(flag(timing), in: invocation) {
+      return .addFlags([SectionFlags([FlagAssignment(flag(timing), value)], in: fields)])
     }
 
     // A new key imitates its neighbor, and `renew_deadline` is a better model than a bare `lease`.
@@ -194,13 +195,9 @@ final class ElectingComponent {
   }
 
   /// Returns changes that set all three durations in the flags that the component has, or `nil` if it
-  /// has no place for them. Any list of arguments can get them, unless it is that of a running process.
+  /// has no place for them.
   func changes(setting timings: LeaseTimings) -> [Change]? {
-    let argumentList = invocation.layers.last { layer in
-      let set = view.cluster.flagSets[layer]
-      return set.style.isCommand && !set.isRunning
-        && (set.format != .haplan || set.machines == .all)
-    }
+    let argumentList = view.argumentList(of: invocation)
     let hasWrittenTiming = place(LeaderElection.Timing.allCases) != nil
 
     let changes = LeaderElection.Timing.allCases.compactMap { timing in

@@ -36,14 +36,11 @@ struct EtcdListFix {
   /// Offers the member on the API server's own node, if a full list would miss the limit on the takeover time. It
   /// becomes the fix if no lease timings can make up for the full list.
   func offerLocalMember(in violation: inout Violation) {
-    let isStacked = cluster.apiServers.allSatisfy { server in
-      server.node != nil && cluster.etcd.voters.contains { $0.node == server.node }
-    }
-    guard isStacked, case .flag(let set) = server.servers.source,
-      let template = server.servers.endpoints.firstResult(\.url)
+    guard cluster.hasMemberBesideEachAPIServer, case .flag(let set) = server.servers.source,
+      server.servers.endpoints.contains(where: { $0.url != nil })
     else { return }
 
-    let url = "\(template.scheme ?? "https")://127.0.0.1:\(template.port)"
+    let url = server.servers.loopbackURL
     let title = "list only the local member, \(url), in \(view.endpointsSetting(of: server))"
     switch view.failover.leaseChoiceAfterLongerLists {
     case .set:
@@ -55,8 +52,7 @@ struct EtcdListFix {
       violation.setFix(
         by: Fix(title, safety: .unsafe, [.setFlag(flagSet: set, name: "etcd-servers", value: url)]))
       violation.listsMembersInSpec = false
-      violation.fixRisk =
-        "each member must listen on 127.0.0.1, and its API server then goes down with it"
+      violation.fixRisk = EtcdServers.riskOfLoopback
     case .keep, .unknown, nil: break
     }
   }

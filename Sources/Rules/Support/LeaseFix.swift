@@ -8,30 +8,28 @@ struct LeaseFix {
   private let components: [Component]
   private let view: ClusterView
 
+  private let placement: FlagPlacement
+
   init(setting timings: LeaseTimings, on components: [Component], in view: ClusterView) {
     self.timings = timings
     self.components = components
     self.view = view
+    placement = FlagPlacement(timings.assignments, on: components, in: view)
   }
 
   /// The fix, or `nil` if no file has a place for the timings of some replica.
-  var fix: Fix? {
-    guard let changes else { return nil }
-    return Fix(title, safety: .unsafe, changes)
-  }
+  var fix: Fix? { changes.map { Fix(title(of: $0), safety: .unsafe, $0) } }
 
   /// The instruction for a user who makes the change, with the installer's file and lines if they are known.
   var help: String {
-    let hasOnlySpecs = view.cluster.formats == [.haplan]
-    let setsOnlyWrittenFlags = changes != nil && sections.isEmpty
-    guard !hasOnlySpecs, !setsOnlyWrittenFlags else { return flagsTitle }
+    let setsOnlyWrittenFlags = changes != nil && placement.sections.isEmpty
+    if setsOnlyWrittenFlags { return flagsTitle }
 
-    if let config = view.cluster.installerConfig,
-      let lines = config.lines(setting: timings.assignments, on: components)
-    {
-      return "merge \(Words.listed(lines.map { "`\($0)`" })) into \(config.usualFile)"
+    let configs = placement.configLines
+    guard configs.isEmpty else { return configs.map(\.instruction).joined(separator: ", and ") }
+    guard view.cluster.managingTool == .microK8s, view.cluster.formats != [.haplan] else {
+      return flagsTitle
     }
-    guard view.cluster.managingTool == .microK8s else { return flagsTitle }
     return "\(flagsTitle), in their files in /var/snap/microk8s/current/args"
   }
 
@@ -39,13 +37,12 @@ struct LeaseFix {
 
   private var flagsTitle: String { Remedy.retime(components, timings).text }
 
-  private var title: String {
-    let flags = timings.assignments.map(\.name)
-    let names = sections.flatMap { $0.value.names(setting: flags) }.uniqued
+  private func title(of changes: [Change]) -> String {
+    let names = placement.names(writtenBy: changes)
     if names.isEmpty { return flagsTitle }
 
     let isNew = electors.allSatisfy { $0.place(LeaderElection.Timing.allCases) == nil }
-    guard isNew, !sections.contains(where: \.value.hasFields) else {
+    guard isNew, !placement.sections.contains(where: \.value.hasFields) else {
       return "set \(timings.phrase) in \(Words.listed(names))"
     }
     return "add \(timings.phrase) to \(Words.listed(names))"
@@ -57,23 +54,19 @@ struct LeaseFix {
     view.electingComponents.filter { components.contains($0.invocation.component) }
   }
 
-  /// The sections of the installer's configs that take the timings.
-  private var sections: [Located<FlagSection>] {
-    view.cluster.stated.flagSections.filter { components.contains($0.value.component) }.uniqued
-  }
-
   private var changes: [Change]? {
     var changes: [Change] = []
     var unplaced: [ElectingComponent] = []
     for elector in electors {
       let component = elector.invocation.component
       if let own = elector.changes(setting: timings) {
-        changes += own
-      } else if !sections.contains(where: { $0.value.component == component }) {
+        // All additions to sections are made together, because they may need the same new keys.
+        changes += own.filter(\.addedFlags.isEmpty)
+      } else if !placement.sections.contains(where: { $0.value.component == component }) {
         unplaced.append(elector)
       }
     }
-    changes = changes.uniqued + changesToSections(besides: changes)
+    changes = changes.uniqued + placement.changesToSections(besides: changes)
     if unplaced.isEmpty { return changes.isEmpty ? nil : changes }
 
     // Flags in a spec would not change a component that runs from other config.
@@ -86,23 +79,5 @@ struct LeaseFix {
     else { return nil }
 
     return changes + [.addLeaseTimings(timings, on: missing, in: document)]
-  }
-
-  /// Returns the change to the sections that the other changes leave out. The installer would otherwise undo an
-  /// edit to a manifest when it generates that again.
-  private func changesToSections(besides changes: [Change]) -> [Change] {
-    var editedSets: Set<Int> = []
-    for case .setFlag(let index, _, _) in changes { editedSets.insert(index) }
-    let editedFormats = editedSets.map { view.cluster.flagSets[$0] }.map {
-      ($0.component, $0.format)
-    }
-
-    let remaining = sections.filter { section in
-      guard section.value.hasFields else {
-        return editedSets.isDisjoint(with: view.cluster.flagSets(in: section))
-      }
-      return !editedFormats.contains { $0 == (section.value.component, .ansibleInventory) }
-    }
-    return remaining.isEmpty ? [] : [.addFlags(timings.assignments, to: remaining)]
   }
 }

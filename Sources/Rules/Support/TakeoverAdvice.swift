@@ -32,7 +32,8 @@ struct TakeoverAdvice {
       let wayOut = WayOut(toMeet: limit.value, in: view.failover)
       violation.notes +=
         (wayOut?.retiming?.timings).flatMap(effectOfShorterDeadline).map { [$0] } ?? []
-      violation.help = help(for: shortest, or: wayOut)
+      guard let wayOut else { return violation.help = instruction(raisingLimitTo: shortest) }
+      add(wayOut, insteadOf: shortest, to: &violation)
     case .set(let timings, _):
       let retiming = LeaseFix(setting: timings, on: slow, in: view)
       violation.help = retiming.help
@@ -77,7 +78,7 @@ struct TakeoverAdvice {
     let shortensDeadline = electors.contains {
       ($0.election.renewDeadline.value ?? 0) > timings.renewDeadline
     }
-    return shortensDeadline ? view.cluster.managingTool?.effectOfLostLease : nil
+    return shortensDeadline ? view.cluster.manager.effectOfLostLease : nil
   }
 
   private func addCauses(to violation: inout Violation, given choice: LeaseChoice) {
@@ -118,13 +119,55 @@ struct TakeoverAdvice {
     return "raise \(setting) to \(text)"
   }
 
-  /// Returns the two ways out of an impossible limit, each of which is enough: other changes, or a longer limit.
-  private func help(for shortest: ShortestTakeover, or wayOut: WayOut?) -> String {
-    var raise = instruction(raisingLimitTo: shortest.text)
-    if case .set(let timings, _) = view.failover.leaseChoice(within: shortest.limit) {
-      raise += " and set \(timings.phrase)"
+  private func instruction(raisingLimitTo shortest: ShortestTakeover) -> String {
+    let raise = instruction(raisingLimitTo: shortest.text)
+    guard case .set(let timings, _) = view.failover.leaseChoice(within: shortest.limit) else {
+      return raise
     }
-    return wayOut.map { "\($0.text); or else \(raise)" } ?? raise
+    return "\(raise) and set \(timings.phrase)"
+  }
+
+  /// Lists the changes that an impossible limit needs, and offers the first that is a setting as the fix. The lease
+  /// timings become the fix once the others are made, because a leader would keep restarting until then.
+  private func add(
+    _ wayOut: WayOut, insteadOf shortest: ShortestTakeover, to violation: inout Violation
+  ) {
+    func item(for step: WayOut.Step, hasFix: Bool) -> Checklist.Item {
+      var settings = FlagPlacement(step.flags, on: step.components, in: view).configLines
+      if settings.isEmpty, !step.flags.isEmpty {
+        settings = [ConfigLines(setting: step.flags, on: step.components)]
+      }
+      return Checklist.Item(imperative: step.imperative, settings: settings, hasFix: hasFix)
+    }
+
+    let prerequisites = wayOut.prerequisites.map { (step: $0, fix: fix(for: $0)) }
+    var items = prerequisites.map { item(for: $0.step, hasFix: $0.fix != nil) }
+    if let step = wayOut.retimingStep, let (timings, components) = wayOut.retiming {
+      items.append(
+        item(for: step, hasFix: LeaseFix(setting: timings, on: components, in: view).fix != nil))
+    }
+
+    let checklist = Checklist(
+      introduction:
+        "lease timings alone reach \(shortest.text). For \(GoDuration.format(limit.value)), make "
+        + (items.count == 1 ? "this change" : "all of these changes"),
+      items: items, alternative: instruction(raisingLimitTo: shortest))
+    (violation.help, violation.checklist) = (checklist.text, checklist)
+
+    let fixable = prerequisites.filter { $0.fix != nil }
+    violation.fix = fixable.first?.fix
+    violation.fixRisk =
+      fixable.isEmpty ? nil : fixable.compactMap(\.step.risk).joined(separator: "; ")
+  }
+
+  private func fix(for step: WayOut.Step) -> Fix? {
+    guard step.risk != nil,
+      let changes = FlagPlacement(step.flags, on: step.components, in: view).changes
+    else { return nil }
+
+    var fix = Fix(step.imperative, safety: .unsafe, changes)
+    fix.isPrerequisite = true
+    return fix
   }
 
   /// Advises the limit that the current timings meet.

@@ -53,10 +53,11 @@ extension Cluster {
         $0.layers.contains(flagSet)
       }
     }
-    for case .addFlags(let flags, let sections) in fix.changes {
-      for section in sections.map(\.value) {
-        let taken = flags.filter { section.takes($0.name) }
-        fixed = fixed.setting(taken.map { ($0.name, $0.value) }, of: section.component)
+    for added in fix.changes.flatMap(\.addedFlags) {
+      let timings = added.flags.filter { Self.timingFlags.contains($0.name) }
+      if !timings.isEmpty {
+        fixed = fixed.setting(
+          timings.map { ($0.name, $0.value) }, of: added.section.value.component)
       }
     }
     return fixed

@@ -232,6 +232,10 @@ import Testing
 
         prod now survives the loss of any 1 machine.
 
+        Left for you:
+          cluster.yaml  if the cluster is running, remove e4 from etcd first;
+            `haplan migrate OLD NEW` prints the steps
+
         """)
   }
 

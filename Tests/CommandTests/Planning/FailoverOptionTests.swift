@@ -38,7 +38,7 @@ import Testing
     let result = try directory.haplan("improve cluster.yaml --failover 10s")
     let text = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(result.status == 0 && text.matches(of: /lease-duration=6s/).count == 1, "\(text)")
-    #expect(text.contains("(up to 9.7 s)") && text.contains("for 4s instead of 10s"), "\(text)")
+    #expect(text.contains("(up to 9.7 s)") && text.contains("for 4s (was 10s)"), "\(text)")
     #expect(text.hasSuffix("haplan improve --write --failover 10s cluster.yaml"), "\(text)")
   }
 

@@ -106,14 +106,12 @@ import Testing
     #expect(diff.status == 1 && diff.stdout.isEmpty && diff.stderr.contains("use --fix instead"))
   }
 
-  @Test func `a patch that changes a line with a secret says so`() throws {
+  @Test func `a patch that changes a line with a secret is not printed`() throws {
     let directory = try TemporaryDirectory()
     try Self.plant(in: directory)
     let diff = try Haplan.run(["check", "--diff", "talos"], cwd: directory.url)
-    #expect(diff.stdout.contains(Self.marker))
-    #expect(diff.stderr.contains("the patch contains a secret"))
-    let context = diff.stdout.split(separator: "\n").filter { $0.hasPrefix(" ") }
-    Self.expectClean(context.joined(separator: "\n") + diff.stderr, "context")
+    Self.expectClean(diff.stdout + diff.stderr, "--diff")
+    #expect(diff.status == 1 && diff.stderr.contains("it would show a secret; use --fix instead"))
   }
 
   @Test func `the language server does not send the marker`() throws {

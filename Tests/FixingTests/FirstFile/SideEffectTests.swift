@@ -67,11 +67,11 @@ import Testing
         """)
   }
 
-  @Test func `a host that leaves etcd keeps its variables and its other groups`() {
+  @Test func `a host that has to leave etcd stays in the inventory`() {
     let head = "[kube_control_plane]\nm[1:3]\n[etcd]\nm[1:3]\n"
     let file = TypedFile(
       head + "w1 ip=10.0.0.9 motd='a b'\n[kube_node]\nw1  # big\n", path: "hosts.ini")
-    #expect(file.improved.text == head + "[kube_node]\nw1 ip=10.0.0.9 motd='a b'  # big\n")
+    #expect(file.improvement.changes.isEmpty && file.improvement.unwritten.count == 1)
   }
 
   @Test func `a new host joins only the groups of its role`() {

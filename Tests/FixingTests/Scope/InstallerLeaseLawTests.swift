@@ -243,15 +243,18 @@ import Testing
     #expect(try files.read("north/manifests/kube-scheduler.yaml").contains("lease-duration=12s"))
   }
 
-  @Test func `a shared section is left alone`() throws {
+  @Test func `a section that the API server shares is written out`() throws {
     let sections = "apiServer: &shared {extraArgs: {v: \"2\"}}\nscheduler: *shared"
     let kubeadm = Self.kubeadm("v1beta3")
     let config = try #require(kubeadm.files["kubeadm.yaml"]).replacing("SECTIONS", with: sections)
     let files = try AdvisedFiles(config + "\n")
     files.failoverLimit = 20
 
-    #expect(files.check.findings.flatMap(\.fixes).isEmpty)
-    #expect(files.run(.fix(unsafe: true)).changes.isEmpty)
+    files.run(.fix(unsafe: true))
+    #expect(files.faults.isEmpty)
+    #expect(
+      try files.text.contains(
+        "apiServer: &shared {extraArgs: {v: \"2\"}}\nscheduler: {extraArgs: {v: \"2\", leader-"))
   }
 
   @Test func `without a file for the timings, the help has the lines that meet the limit`() throws {

@@ -1,5 +1,8 @@
+import FaultTolerance
 import Fixing
+import FormatSupport
 import Foundation
+import Rendering
 import Reporting
 import Rules
 import Syntax
@@ -22,22 +25,77 @@ import Testing
     (kubespray, "group_vars/all.yml", Int64(20)), (kubespray, "group_vars/all.yml", 30),
     (kubespray, "group_vars/all.yml", 36), (k3s, "config.yaml", 20), (k3s, "config.yaml", 25),
   ])
-  func `the steps in the help meet the limit`(texts: [String: String], name: String, limit: Int64)
+  func `the help shows exactly the edit that meets the limit`(
+    texts: [String: String], name: String, limit: Int64
+  )
     throws
   {
-    let files = try AdvisedFiles(texts)
-    files.failoverLimit = limit
-    let help = try help(of: "requirement-unmet", in: files)
-    let lines = help.matches(of: /`(.+?)`/).map(\.1)
+    let (byHand, fixed) = (try AdvisedFiles(texts), try AdvisedFiles(texts))
+    (byHand.failoverLimit, fixed.failoverLimit) = (limit, limit)
+    let items = try #require(byHand.faults.first?.checklist).items
+    try byHand.write(
+      byHand.read(name) + items.flatMap(\.settings).flatMap(\.lines).joined(separator: "\n") + "\n",
+      to: name)
 
-    try files.write(files.read(name) + lines.joined(separator: "\n") + "\n", to: name)
+    #expect(fixed.run(.improve(surviving: [], unsafe: false)).changes.isEmpty)
+    #expect(fixed.run(.improve(surviving: [], unsafe: true)).applied.count == items.count)
+    #expect(fixed.faults.map(\.message) == [])
+    #expect(try Self.values(in: fixed.read(name)) == Self.values(in: byHand.read(name)))
+  }
 
-    // The help has announced the lease timings that the fix now writes, with the same keys.
-    for fix in files.run(.fix(unsafe: true)).applied {
-      let timings = try #require(fix.title.wholeMatch(of: /(?:add|set) (.+?) (?:to|in) (.+)/))
-      #expect(help.contains("then set \(timings.1) in \(timings.2);"), "\(help)")
-    }
-    #expect(files.faults.map(\.message) == [])
+  private static func values(in text: String) -> Set<[String]> {
+    let file = SourceFile(id: FileID(0), path: "any.yaml", bytes: Array(text.utf8))
+    return Set(
+      YAMLParser.parse(file).documents.flatMap { DataValue.all(in: $0.root) }.map {
+        $0.path + [$0.text]
+      })
+  }
+
+  @Test func `the lease waits for a step that only the user can take`() throws {
+    let variables =
+      "kube_version: 1.32.0\nloadbalancer_apiserver: {address: 192.0.2.9, port: 6443}\n"
+    let files = try AdvisedFiles(Self.kubespray.merging(["group_vars/all.yml": variables]) { $1 })
+    files.failoverLimit = 20
+
+    let items = try #require(
+      files.run(.improve(surviving: [], unsafe: true)).tasks.compactMap(\.checklist).first
+    ).items
+    let text = try files.read("group_vars/all.yml")
+    #expect(items.map(\.hasFix) == [false, true])
+    #expect(
+      text.contains("etcd_election_timeout") && text.contains("etcd-servers")
+        && !text.contains("lease"))
+
+    try files.write(
+      text + items[0].settings.flatMap(\.lines).joined(separator: "\n") + "\n",
+      to: "group_vars/all.yml")
+    files.run(.improve(surviving: [], unsafe: true))
+    #expect(files.faults.filter { $0.category == .requirements }.map(\.message) == [])
+  }
+
+  @Test func `a write reports the time before and after, and its price`() throws {
+    let files = try AdvisedFiles(Self.kubespray)
+    files.failoverLimit = 20
+    let result = files.run(.improve(surviving: [], unsafe: true))
+    let text = FixText.verdicts(
+      of: result.changedClusters, originals: result.originalClusters, on: Terminal(theme: .plain)
+    ).joined()
+
+    #expect(text.contains(/controller\s+failover\s+48\s+s\s+→\s+20\s+s\s+\(limit:\s+20s\)/), "\(text)")
+    #expect(
+      text.contains("goes down with its own etcd member") && text.contains("every 1.6s (was 2s)"))
+  }
+
+  @Test func `a flag on the command line of k3s is not sent to the config that it overrides`()
+    throws
+  {
+    let unit =
+      "[Service]\nExecStart=/usr/local/bin/k3s server --cluster-init --kube-scheduler-arg=v=2\n"
+    let files = try AdvisedFiles(["k3s.service": unit])
+    files.failoverLimit = 30
+    #expect(
+      try help(of: "requirement-unmet", in: files).contains(
+        "`--kube-scheduler-arg=leader-elect-lease-duration="))
   }
 
   @Test func `the help omits a value that the file has`() throws {

@@ -88,7 +88,8 @@ import Testing
   func `an existing cluster keeps its election timeout`(installer: ArtifactTool, name: String)
     throws
   {
-    let spec = "name: lab\nmanagedBy: \(name)\ncontrolPlane: {count: 3}\netcd: stacked\n"
+    let spec =
+      "name: lab\nmanagedBy: \(name)\ncontrolPlane: {count: 3, etcdEndpoints: local}\netcd: stacked\n"
     let existing = try #require(TestRepository([("cluster.yaml", spec)]).read().clusters.first)
     #expect(!plan((installer, .stacked), seconds: 10, from: existing).isFeasible)
 

@@ -7,64 +7,61 @@ import Testing
 
 /// The advice for each installer names every setting that upstream needs, and the model agrees.
 @Suite struct InstallerAdviceTests {
-  /// Returns the settings that a recipe needs, with the upstream file that requires them.
-  private static func recipe(of installer: Installer) -> (settings: [String], source: String) {
-    switch installer {
-    case .kubeadm: (["controlPlaneEndpoint"], "kubernetes/website: high-availability.md of kubeadm")
-    case .kubespray:
-      (
-        [
-          "loadbalancer_apiserver.address", "kube_vip_address", "kube_vip_enabled",
-          "kube_vip_controlplane_enabled", "kube_vip_arp_enabled", "kube_proxy_strict_arp",
-        ],
-        "kubespray: roles/kubespray_defaults/defaults/main/main.yml (kube_apiserver_endpoint), "
-          + "roles/kubernetes/node/tasks/loadbalancer/kube-vip.yml (the strict ARP assertion)"
-      )
-    case .k3sAnsible: (["api_endpoint"], "k3s-io/k3s-ansible: roles/k3s_server/tasks/main.yml")
-    case .rke2Ansible:
-      (["rke2_ha_mode", "rke2_api_ip"], "lablabs/ansible-role-rke2: defaults/main.yml")
-    case .k0s:
-      (["spec.api.externalAddress", "6443", "8132", "9443"], "k0s: docs/high-availability.md")
-    case .talos:
-      (
-        ["Layer2VIPConfig", "vip.ip", "endpoint"],
-        "talos: pkg/machinery/config/types/network/layer2_vip.go"
-      )
-    case .hetznerK3s:
-      (
-        ["create_load_balancer_for_the_kubernetes_api", "context"],
-        "hetzner-k3s: src/kubernetes/kubeconfig_manager.cr"
-      )
-    case .openShift:
-      (
-        ["apiVIPs", "ingressVIPs", "platform: none"],
-        "openshift/installer: pkg/types/validation/installconfig.go"
-      )
-    case .assistedInstaller:
-      (
-        ["spec.apiVIPs", "spec.ingressVIPs", "userManagedNetworking"],
-        "openshift/assisted-service: internal/cluster/validations/validations.go"
-      )
-    case .eksAnywhere:
-      (["controlPlaneConfiguration.endpoint.host"], "eks-anywhere: pkg/api/v1alpha1/cluster.go")
-    case .kubeKey:
-      (
-        ["controlPlaneEndpoint.address", "internalLoadbalancer"],
-        "kubekey 3: cmd/kk/apis/kubekey/v1alpha2/default.go"
-      )
-    case .kubeOne:
-      (["apiEndpoint.host"], "kubeone: pkg/apis/kubeone/v1beta2, SetDefaults_APIEndpoints")
-    case .kOps:
-      (["spec.api.loadBalancer.type", "class: Network"], "kops: pkg/apis/kops/validation/aws.go")
-    case .clusterAPI: (["spec.controlPlaneEndpoint"], "cluster-api: cluster_controller_phases.go")
-    case .omni: ([], "siderolabs/omni-docs: README.md")
-    case .kind: ([], "kind: pkg/cluster/internal/providers/docker/provision.go")
-    case .k3d: ([], "k3d: options.k3d.disableLoadbalancer is off by default")
-    }
-  }
+  /// The settings that each recipe needs, with the upstream file that requires them.
+  private static let recipes: [(Installer, [String], String)] = [
+    (.kubeadm, ["controlPlaneEndpoint"], "kubernetes/website: high-availability.md of kubeadm"),
+    (
+      .kubespray,
+      [
+        "loadbalancer_apiserver.address", "kube_vip_address", "kube_vip_enabled",
+        "kube_vip_controlplane_enabled", "kube_vip_arp_enabled", "kube_proxy_strict_arp",
+      ],
+      "kubespray: roles/kubespray_defaults/defaults/main/main.yml (kube_apiserver_endpoint), "
+        + "roles/kubernetes/node/tasks/loadbalancer/kube-vip.yml (the strict ARP assertion)"
+    ),
+    (.k3sAnsible, ["api_endpoint"], "k3s-io/k3s-ansible: roles/k3s_server/tasks/main.yml"),
+    (
+      .rke2Ansible, ["rke2_ha_mode", "rke2_api_ip"], "lablabs/ansible-role-rke2: defaults/main.yml"
+    ),
+    (.k0s, ["spec.api.externalAddress", "6443", "8132", "9443"], "k0s: docs/high-availability.md"),
+    (
+      .talos, ["Layer2VIPConfig", "vip.ip", "endpoint"],
+      "talos: pkg/machinery/config/types/network/layer2_vip.go"
+    ),
+    (
+      .hetznerK3s, ["create_load_balancer_for_the_kubernetes_api", "context"],
+      "hetzner-k3s: src/kubernetes/kubeconfig_manager.cr"
+    ),
+    (
+      .openShift, ["apiVIPs", "ingressVIPs", "platform: none"],
+      "openshift/installer: pkg/types/validation/installconfig.go"
+    ),
+    (
+      .assistedInstaller, ["spec.apiVIPs", "spec.ingressVIPs", "userManagedNetworking"],
+      "openshift/assisted-service: internal/cluster/validations/validations.go"
+    ),
+    (
+      .eksAnywhere, ["controlPlaneConfiguration.endpoint.host"],
+      "eks-anywhere: pkg/api/v1alpha1/cluster.go"
+    ),
+    (
+      .kubeKey, ["controlPlaneEndpoint.address", "internalLoadbalancer"],
+      "kubekey 3: cmd/kk/apis/kubekey/v1alpha2/default.go"
+    ),
+    (.kubeOne, ["apiEndpoint.host"], "kubeone: pkg/apis/kubeone/v1beta2, SetDefaults_APIEndpoints"),
+    (
+      .kOps, ["spec.api.loadBalancer.type", "class: Network"],
+      "kops: pkg/apis/kops/validation/aws.go"
+    ),
+    (.clusterAPI, ["spec.controlPlaneEndpoint"], "cluster-api: cluster_controller_phases.go"),
+    (.omni, [], "siderolabs/omni-docs: README.md"),
+    (.kind, [], "kind: pkg/cluster/internal/providers/docker/provision.go"),
+    (.k3d, [], "k3d: options.k3d.disableLoadbalancer is off by default"),
+  ]
 
-  @Test(arguments: Installer.allCases) func `the advice is a whole recipe`(_ installer: Installer) {
-    let (settings, source) = Self.recipe(of: installer)
+  @Test(arguments: recipes) func `the advice is a whole recipe`(
+    installer: Installer, settings: [String], source: String
+  ) {
     let advice = installer.sharedAddressStep(hasNodeLocalBalancing: false)
     #expect((advice == nil) == settings.isEmpty, "\(source)")
     #expect(settings.filter { advice?.contains($0) != true } == [], "\(source)")

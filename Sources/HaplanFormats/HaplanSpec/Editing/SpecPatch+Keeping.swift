@@ -28,8 +28,7 @@ extension SpecPatch {
 
   /// Returns the comments in a range of the file. A `#` in one of the node's strings starts none.
   func comments(in range: Range<Int>, of node: DataNode) -> [String] {
-    var values: [DataValue] = []
-    DataValue.collect(node, keys: [], into: &values)
+    let values = DataValue.all(in: node)
 
     return text.bytes[range].split(whereSeparator: "\r\n".utf8.contains).compactMap { line in
       let start = line.indices.first { offset in

@@ -13,11 +13,11 @@ extension KubesprayReader {
     [(component: Component, prefix: String, flag: String, standard: String?)] = [
       (
         .etcd, "etcd", "heartbeat-interval",
-        InstallerDefaults.kubespray.etcd.map { String($0.heartbeat) }
+        Installer.kubespray.defaults?.etcd.map { String($0.heartbeat) }
       ),
       (
         .etcd, "etcd", "election-timeout",
-        InstallerDefaults.kubespray.etcd.map { String($0.election) }
+        Installer.kubespray.defaults?.etcd.map { String($0.election) }
       ),
       (.etcd, "etcd", "quota-backend-bytes", nil), (.etcd, "etcd", "snapshot-count", nil),
       (.etcd, "etcd", "max-request-bytes", nil),
@@ -155,20 +155,32 @@ extension KubesprayReader {
     return byHost.map { (.named($0.host), $0.flags) }
   }
 
-  /// The variables that can take lease timings. A mapping that exists is extended in its own file, because Ansible
-  /// does not merge two definitions.
+  /// The variables that can take flags. A mapping that exists is extended in its own file, because Ansible does not
+  /// merge two definitions.
   private var flagSections: [Located<FlagSection>] {
-    let documents = files.variables(
-      in: "group_vars", ofAll: ["all", "kube_control_plane", "k8s_cluster"])
-    let usual = documents.last { $0["kube_version"] != nil || $0["cluster_name"] != nil }
-
-    return Component.electing.flatMap(InstallerConfig.kubespray.sections).compactMap { section in
+    InstallerConfig.kubespray.sections.compactMap { section in
       guard let variable = section.keys.first.flatMap(clusterVariable) else {
-        return (usual ?? documents.last).map { Located(section, $0.span) }
+        return variablesFile(for: section.component).map { Located(section, $0.span) }
       }
       let owner = files.documents.first { $0.span.contains(variable.nameSpan) }
       return owner.map { Located(section, $0.span) }
     }
+  }
+
+  /// Returns the plain variables file that takes a new variable for every host of a component.
+  private func variablesFile(for component: Component) -> DataNode? {
+    let onlyRunsOnNodes =
+      component != .etcd
+      || etcd.allSatisfy { host in controlPlane.contains { $0.value == host.value } }
+    let groups = onlyRunsOnNodes ? ["all", "kube_control_plane", "k8s_cluster"] : ["all", "etcd"]
+    let documents = files.variables(in: "group_vars", ofAll: groups).filter {
+      !Encryption.seals($0.tree.file.bytes)
+    }
+
+    // A file with another name may be one that its owner keeps out of Git.
+    let stockNames = groups + ["k8s-cluster"]
+    return documents.last { $0["kube_version"] != nil || $0["cluster_name"] != nil }
+      ?? documents.last { stockNames.contains(PathName.stem($0.tree.file.path)) } ?? documents.last
   }
 
   /// Reads the scheduler's extra leader election options. They form a separate flag set, so that a fix

@@ -43,7 +43,7 @@ package struct InventoryEditing {
     let hosts = inventory.hostVariables.flatMap { host, variables in
       variables.values.map { value($0, of: host) }
     }
-    return (groups + hosts).sorted { ($0.span, $0.keyPath) < ($1.span, $1.keyPath) }
+    return (groups + hosts).sorted { ($0.span, $0.path.joined()) < ($1.span, $1.path.joined()) }
   }
 
   /// Returns edits that add a host with the roles and variables of `model`. If `all` defines that host, it
@@ -150,40 +150,6 @@ package struct InventoryEditing {
     if added.isEmpty { return replaced }
     return ownEntries(of: name).contains(role)
       ? addition(of: added, to: role).map { replaced + $0 } : nil
-  }
-
-  /// Returns edits that take roles from a host. If it stays in another group, the variables of the
-  /// removed entries move there.
-  package func remove(_ name: String, roles: [Span]) -> [TextEdit]? {
-    let own = ownEntries(of: name)
-    guard roles.allSatisfy(own.contains) else { return nil }
-    let removals = roles.uniqued.flatMap { span -> [TextEdit] in
-      if let entry = entry(at: span) {
-        return text.removal(ofMachines: [(entry.span.range, name)], from: entry.parent)
-      }
-      let hosts =
-        inventory.groups.map { $0.hosts.map(\.span) }.first { $0.contains(span) } ?? [span]
-      return text.removal(ofMachines: [(span.range, name)], among: hosts.uniqued.map(\.range))
-    }
-    let lost = (inventory.hostVariables[name] ?? [:]).values.filter { variable in
-      roles.contains { span in
-        extent(of: span).contains(variable.nameSpan)
-          || entry(at: span)?.value.entry(variable.name)?.key.valueSpan == variable.nameSpan
-      }
-    }
-    let stays = inventory.groups.flatMap(\.hosts).contains {
-      $0.value == name && !roles.contains($0.span)
-    }
-    guard stays, !lost.isEmpty else { return removals }
-    guard let home = own.filter({ !roles.contains($0) }).max() else { return nil }
-    let moved = lost.sorted { $0.nameSpan < $1.nameSpan }.map { variable -> (String, String) in
-      switch variable.value {
-      case .node(let node) where root != nil: (variable.name, node.flowText)
-      case .node(let node): (variable.name, ShellWord.quoted(text.file.text(node.span)))
-      case .text(let value): (variable.name, ShellWord.quoted(value.value))
-      }
-    }
-    return addition(of: moved, to: home).map { removals + $0 }
   }
 
   /// Returns the entries that name this host alone, unlike a range such as `m[1:3]`.

@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// The tool that manages a cluster's etcd members. The raw value is its name in messages.
+/// The name of the tool that manages a cluster's etcd members, as the raw value. Its `installer` has the facts.
 ///
 /// If a cluster shows signs of two tools, the earlier case wins: most installers run kubeadm, and
 /// RKE2 embeds k3s.
@@ -12,8 +12,14 @@ public enum ManagingTool: String, CaseIterable, Sendable {
   case openShift = "OpenShift"
   case kops = "kOps"
   case clusterAPI = "Cluster API"
+  case rke = "RKE"
+  case kubeKey = "KubeKey"
   case kubespray, kubeadm
-  /// An installer for which haplan has no procedure.
+  case kubeOne = "KubeOne"
+  case sealos, kind
+  case eksAnywhere = "EKS Anywhere"
+  case omni = "Omni"
+  /// An installer that haplan has no record of.
   case other = "another installer"
   /// No tool: etcd is managed manually with etcdctl.
   case etcd
@@ -51,41 +57,12 @@ public enum ManagingTool: String, CaseIterable, Sendable {
   }
 
   /// The tools that have an `explain` page of their own.
-  public static let documented = allCases.reversed().filter { $0 != .other }
+  public static let documented = allCases.reversed().filter(\.installer.hasRecoveryPage)
 
   /// The name of the `explain` page with its procedures.
   public var page: String {
-    switch self {
-    case .other: "recovery"
-    case .etcd: "recovery-" + rawValue
-    default: "recovery-" + option
-    }
-  }
-
-  /// Whether the tool renews its certificates by itself.
-  public var renewsCertificates: Bool { self == .talos || self == .openShift }
-
-  /// The effect of a lost lease as a clause, if it goes beyond a restart of that component.
-  public var effectOfLostLease: String? {
-    // k3s and MicroK8s run every component in one process. RKE2 runs separate pods.
-    switch self {
-    case .k3s:
-      "on k3s, a lost lease restarts the whole server, including its API server and etcd member"
-    case .microK8s:
-      "on MicroK8s, a lost lease restarts kubelite, including its API server and kubelet"
-    default: nil
-    }
-  }
-
-  /// The way in which it restores a lost quorum, if the procedure has a well-known name.
-  public var recoveryMethod: String? {
-    switch self {
-    case .etcd, .kubeadm, .kubespray: "a snapshot restore"
-    case .k3s, .rke2: "`\(option) server --cluster-reset`"
-    case .talos: "`talosctl bootstrap --recover-from`"
-    case .k0s: "`k0s restore`"
-    case .kops, .clusterAPI, .openShift, .microK8s, .other: nil
-    }
+    guard installer.hasRecoveryPage else { return "recovery" }
+    return "recovery-" + (self == .etcd ? rawValue : option)
   }
 }
 
@@ -109,21 +86,5 @@ public struct Management: Sendable, Hashable {
   public init(_ tool: ManagingTool, evidence: Evidence) {
     self.tool = tool
     self.evidence = evidence
-  }
-}
-
-extension Cluster {
-  /// The tool that manages the cluster; `nil` if no input shows it.
-  public var managingTool: ManagingTool? { stated.management?.tool }
-
-  /// Whether the user can change the lease timings. OpenShift's operators revert any change.
-  public var allowsRetiming: Bool { managingTool != .openShift }
-
-  /// The reason why a control-plane node changes zones only by replacement, with the command that plans that; `nil`
-  /// if the config can simply name another zone.
-  public var reasonToReplaceMovedNodes: String? {
-    guard managingTool == .kops else { return nil }
-    return "kOps cannot move an etcd member's volumes to another zone, so edit a copy of the "
-      + "config and follow `haplan migrate OLD NEW`"
   }
 }

@@ -10,19 +10,36 @@ public struct FlagSection: Sendable, Hashable {
     case nameValueList
     /// Items `name=value`.
     case assignmentList
+    /// Arguments `--key=name=value` of a command, which replace the list under that key in its config file.
+    case repeatedArgument
     /// A key of its own for each flag, by flag name. The section takes no other flag.
     case fields([String: String])
   }
 
-  public let component: Component
+  /// The component that gets the flags.
+  public internal(set) var component: Component
   /// The keys that lead to the section, outermost first.
-  public let keys: [String]
-  public let form: Form
+  public var keys: [String]
+  public var form: Form
+  /// The format of the config, whose flag sets the section adds to.
+  public let format: FormatName
+  /// The config's usual name, as the object of "merge … into".
+  public var place: String
+  /// The `kind` of the document that the keys start from, if the section has one of its own.
+  public internal(set) var documentKind: String?
+  /// The keys of a list of patches, if the section goes into a new patch there.
+  public internal(set) var patchList: [String]?
 
-  public init(of component: Component, at keys: [String], form: Form) {
+  init(
+    of component: Component, at keys: [String], form: Form, format: FormatName, place: String,
+    documentKind: String? = nil
+  ) {
     self.component = component
     self.keys = keys
     self.form = form
+    self.format = format
+    self.place = place
+    self.documentKind = documentKind
   }
 
   /// Returns whether the section can set a flag.
@@ -37,9 +54,11 @@ public struct FlagSection: Sendable, Hashable {
   /// Returns the names of the keys that set some flags, such as `scheduler.extraArgs`.
   public func names(setting flags: [String]) -> [String] {
     guard case .fields(let fields) = form else {
-      return [keys.suffix(2).joined(separator: ".")]
+      return [(patchList ?? keys.suffix(2)).joined(separator: ".")]
     }
-    return flags.compactMap { fields[$0] }.map { (keys + [$0]).joined(separator: ".") }
+    let names = flags.compactMap { fields[$0] }
+    if names.count > 1, !keys.isEmpty { return [keys.suffix(2).joined(separator: ".")] }
+    return names.map { (keys + [$0]).joined(separator: ".") }
   }
 
   /// Returns the section with those of the flags that it takes, inside the mappings that lead to it.
@@ -48,7 +67,7 @@ public struct FlagSection: Sendable, Hashable {
       switch form {
       case .mapping: .object(flags.map { ($0.name, .text($0.value)) })
       case .nameValueList: .list(flags.map { ["name": .text($0.name), "value": .text($0.value)] })
-      case .assignmentList: .texts(flags.map { "\($0.name)=\($0.value)" })
+      case .assignmentList, .repeatedArgument: .texts(flags.map { "\($0.name)=\($0.value)" })
       case .fields(let names):
         .object(
           flags.compactMap { flag in
@@ -56,7 +75,9 @@ public struct FlagSection: Sendable, Hashable {
             return names[flag.name].map { ($0, value) }
           })
       }
-    return keys.reversed().reduce(section) { inner, key in .object([(key, inner)]) }
+    guard let documentKind, patchList != nil else { return section.nested(under: keys) }
+    return JSONValue.object([("apiVersion", "v1alpha1"), ("kind", .text(documentKind))]).merging(
+      section.nested(under: keys))
   }
 }
 
@@ -79,9 +100,9 @@ extension LeaseTimings {
 }
 
 extension Cluster {
-  /// Returns the indices of the flag sets that a section holds. A section with fields has none of its own.
+  /// Returns the indices of the flag sets that a section holds. A section with fields, or a new patch, has none.
   public func flagSets(in section: Located<FlagSection>) -> [Int] {
-    guard !section.value.hasFields else { return [] }
+    guard !section.value.hasFields, section.value.patchList == nil else { return [] }
 
     return flagSets.indices.filter { index in
       let set = flagSets[index]
@@ -91,21 +112,5 @@ extension Cluster {
         set.style)
       return set.component == section.value.component && isInside && isList
     }
-  }
-}
-
-extension JSONValue {
-  /// Returns this object with the keys of another. Objects under the same key are merged too.
-  package func merging(_ other: JSONValue) -> JSONValue {
-    guard case .object(var entries) = self, case .object(let added) = other else { return other }
-
-    for (key, value) in added {
-      if let index = entries.firstIndex(where: { $0.key == key }) {
-        entries[index].value = entries[index].value.merging(value)
-      } else {
-        entries.append((key, value))
-      }
-    }
-    return .object(entries)
   }
 }
