@@ -194,6 +194,11 @@ package struct Topics: Sendable {
       KubePrism is an exception that haplan does not model: it can pick another node's
       API server, and drops a silent connection after 30 s.
 
+      With CoordinatedLeaderElection, one API server assigns the lease, and may fail
+      too. Its own failover, which --coordinated-leadership-lease-duration sets, comes
+      first, and then a ballot of up to 10 s and P: 38.2 s in all by default. A tie
+      between replicas that first started in the same second can add more ballots.
+
       To set a limit, pass --failover 10s to plan, check or improve, or require
       controllerTakeover. haplan chooses the longest timings that meet it, in the
       ratio 15:10:2, and L stays at least 1.5 × D. D stays at least 3 s, and above

@@ -56,6 +56,26 @@ package struct FailureModel: Sendable {
     return need == parts.count ? all(of: parts) : formula(.atLeast(need, parts))
   }
 
+  /// Returns a formula that holds if `part` does, but has a handle of its own, so that an evaluation can override it.
+  package mutating func separate(_ part: Formula) -> Formula {
+    part == .never ? .never : formula(.atLeast(1, [part]))
+  }
+
+  /// Returns `root` for the case that some events do not happen.
+  package mutating func formula(_ root: Formula, without events: Set<Int>) -> Formula {
+    var rebuilt: [Int: Formula] = [:]
+    for index in indices(under: root) {
+      rebuilt[index] =
+        switch nodes[index] {
+        case .event(let id) where events.contains(id): .never
+        case .atLeast(let need, let parts):
+          atLeast(need, of: parts.compactMap { rebuilt[$0.index] })
+        case .never, .always, .event: Formula(index: index)
+        }
+    }
+    return rebuilt[root.index] ?? root
+  }
+
   /// Returns the distinct events that `root` depends on.
   package func events(under root: Formula) -> [Int] {
     indices(under: root).compactMap { index in

@@ -7,9 +7,9 @@ package struct FormulaStates: Sendable {
 }
 
 extension FailureModel {
-  /// Evaluates every formula for exactly the given failures.
-  package func states(failed: Set<Int>) -> FormulaStates {
-    FormulaStates(values: values(upTo: nodes.count, failed: failed))
+  /// Evaluates every formula for exactly the given failures. The `excluded` gates count as false.
+  package func states(failed: Set<Int>, excluding excluded: Set<Formula> = []) -> FormulaStates {
+    FormulaStates(values: values(upTo: nodes.count, failed: failed, excluding: excluded))
   }
 
   /// Whether `root` holds when exactly these events have happened.
@@ -17,7 +17,9 @@ extension FailureModel {
     values(upTo: root.index + 1, failed: failed)[root.index]
   }
 
-  private func values(upTo count: Int, failed: Set<Int>) -> [Bool] {
+  private func values(upTo count: Int, failed: Set<Int>, excluding excluded: Set<Formula> = [])
+    -> [Bool]
+  {
     var holds: [Bool] = []
     holds.reserveCapacity(count)
     for node in nodes.prefix(count) {
@@ -25,6 +27,8 @@ extension FailureModel {
       case .never: holds.append(false)
       case .always: holds.append(true)
       case .event(let id): holds.append(failed.contains(id))
+      case .atLeast where !excluded.isEmpty && excluded.contains(Formula(index: holds.count)):
+        holds.append(false)
       case .atLeast(let k, let parts): holds.append(parts.count { holds[$0.index] } >= k)
       }
     }

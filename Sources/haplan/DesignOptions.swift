@@ -26,14 +26,16 @@ struct DesignOptions: ParsableArguments {
   var members: [String] = []
 
   @Option(
-    parsing: .unconditional,
-    help: "Spread the machines of those designs evenly over these zones: a,b,c, or a number.")
-  var zones: String?
+    parsing: .unconditionalSingleValue,
+    help:
+      "Spread the machines of those designs evenly over these zones: a,b,c, or a number. Repeat it to compare layouts."
+  )
+  var zones: [String] = []
 
   /// The name of the first of these options that is given; `nil` if the designs come from files.
   var givenOption: String? {
     let options: KeyValuePairs = [
-      "--topology": !topology.isEmpty, "--members": !members.isEmpty, "--zones": zones != nil,
+      "--topology": !topology.isEmpty, "--members": !members.isEmpty, "--zones": !zones.isEmpty,
     ]
     return options.first(where: \.value)?.key
   }
@@ -51,13 +53,13 @@ struct DesignOptions: ParsableArguments {
     if let controlPlanes {
       designs.externalControlPlanes = try Self.count(controlPlanes, "--control-planes")
     }
-    if let zones { designs.zones = try Self.zoneNames(zones) }
+    designs.zoneLayouts = try zones.map(Self.zoneNames).uniqued
 
-    let count = designs.topologies.count * designs.memberCounts.count
+    let count = designs.specs.count
     guard count <= Self.maxDesigns else {
       throw ValidationError(
         "these options give \(count) designs, but a table has room for \(Self.maxDesigns); "
-          + "pass fewer --members, or one --topology")
+          + "pass fewer --members or --zones, or one --topology")
     }
     return designs
   }

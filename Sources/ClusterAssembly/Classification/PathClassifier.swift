@@ -154,6 +154,11 @@ package enum PathClassifier {
       ordinary + fileWords)
   }
 
+  /// Returns the words of a path below a directory, whose own name may mention several clusters.
+  static func clusterWords(in path: String, below directory: String) -> Set<Substring> {
+    clusterWords(in: String(path.trimmingPrefix(directory + "/")))
+  }
+
   private static let fileWords: [Substring] = [
     "yaml", "yml", "json", "ini", "cfg", "service", "env", "units",
   ]

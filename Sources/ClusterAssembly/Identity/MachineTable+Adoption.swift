@@ -55,15 +55,20 @@ extension MachineTable {
   }
 
   /// Matches references to the nodes, and adds a node for each that remains. `standIns` are the machines
-  /// that only stand for config that is written for any node.
-  mutating func adopt(_ references: [ReferencedMachine], standIns: Set<String>, runEtcd: Bool) {
+  /// that only stand for config that is written for any node. `statedCount` is the user's number of nodes.
+  mutating func adopt(
+    _ references: [ReferencedMachine], standIns: Set<String>, statedCount: Int?, runEtcd: Bool
+  ) {
     guard !references.isEmpty else { return }
 
     nameAddressOnlyNodes(references)
     let targets = controlPlaneTargets(for: references.map(\.host.value))
-    let machines = removingMistypedAddresses(references).filter { machine in
+    var machines = removingMistypedAddresses(references).filter { machine in
       let labeled = self[machine.host.value] == nil ? machine.label.flatMap { self[$0] } : nil
       return labeled.map { !nodes[$0].isInSameSubnet(of: machine.host.value) } ?? true
+    }
+    if machines.count > statedCount ?? 0 {
+      machines = removingConflictingBackends(machines, of: references)
     }
 
     for machine in machines where self[machine.host.value] == nil {
@@ -191,6 +196,35 @@ extension MachineTable {
       }
     }
     return typos.isEmpty ? machines : machines.filter { !typos.contains($0.host.span) }
+  }
+
+  /// Returns whether a reference matches a machine of the table.
+  func has(_ machine: ReferencedMachine) -> Bool {
+    self[machine.host.value] != nil || machine.label.map { self[$0] != nil } == true
+  }
+
+  /// Removes the backends that the fullest list lacks and that nothing confirms. Two lists of three that differ
+  /// are more likely one out-of-date list than five nodes.
+  private func removingConflictingBackends(
+    _ machines: [ReferencedMachine], of references: [ReferencedMachine]
+  ) -> [ReferencedMachine] {
+    func isConfirmed(_ machine: ReferencedMachine) -> Bool {
+      machine.hasNonBalancerSource || has(machine)
+    }
+    func backends(of balancer: Int) -> [ReferencedMachine] {
+      references.filter { $0.balancers.contains(balancer) }
+    }
+    func rank(_ balancer: Int) -> (Int, Int) {
+      (backends(of: balancer).count(where: isConfirmed), backends(of: balancer).count)
+    }
+
+    guard
+      let fullest = Set(references.flatMap(\.balancers)).sorted().max(by: { rank($0) < rank($1) }),
+      machines.count(where: { !$0.balancers.isEmpty }) > backends(of: fullest).count
+    else { return machines }
+    return machines.filter {
+      isConfirmed($0) || $0.balancers.isEmpty || $0.balancers.contains(fullest)
+    }
   }
 
   /// Renames nodes that are known only by address after their directory or backend name, if other

@@ -48,9 +48,10 @@ extension Candidate {
   /// Returns how close another candidate is, which decides if hosts fit several. `names` are host or section
   /// names that may also say which one is meant, as `cp1.prod.example.com` does.
   func closeness(to other: Candidate, names: [String] = []) -> Closeness {
-    let own = PathClassifier.clusterWords(in: (pathNames + names).joined(separator: "/"))
-    let others = PathClassifier.clusterWords(in: other.pathNames.joined(separator: "/"))
     let common = PathName.common([self, other].map { $0.documents[0].clusterDirectory })
+    let own = Set(
+      (pathNames + names).flatMap { PathClassifier.clusterWords(in: $0, below: common) })
+    let others = other.pathNames.flatMap { PathClassifier.clusterWords(in: $0, below: common) }
     return Closeness(
       sharedWords: own.intersection(others).count, depth: common == "." ? 0 : common.count)
   }

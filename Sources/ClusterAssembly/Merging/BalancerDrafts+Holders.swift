@@ -92,3 +92,27 @@ extension BalancerDrafts.Draft {
     return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
   }
 }
+
+extension [BalancerDrafts.Draft] {
+  /// Removes the keepalived of other services' machines, such as DNS servers, if another VIP is known to be the API's.
+  mutating func removeOtherServices(endpoint: Located<String>?, machines: MachineTable) {
+    let host = endpoint.map { HostName.addressKey($0.value) }
+    let apiHolders = filter { draft in
+      guard let vip = draft.fact.vip else { return false }
+      return HostName.addressKey(vip.value) == host || draft.fact.backends?.value.isEmpty == false
+    }
+    if apiHolders.isEmpty { return }
+
+    let apiVIPs = apiHolders.compactMap(\.fact.vip?.value)
+    // An instance in the same election has a mistyped VIP.
+    let routerIDs = Set(apiHolders.flatMap(\.fact.vrrp).compactMap(\.routerID.value))
+    removeAll { draft in
+      guard draft.fact.kind == .keepalived, draft.fact.backends == nil, let vip = draft.fact.vip
+      else { return false }
+      let isOnNode =
+        draft.host.flatMap { machines[$0] }.map { machines.nodes[$0].isControlPlane } == true
+      return !isOnNode && !apiVIPs.contains(vip.value)
+        && routerIDs.isDisjoint(with: draft.fact.vrrp.compactMap(\.routerID.value))
+    }
+  }
+}

@@ -40,6 +40,7 @@ struct BalancerDrafts {
     all.mergeHoldersIntoProxies(endpoint: endpoint, machines: machines)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
+    all.removeOtherServices(endpoint: endpoint, machines: machines)
 
     // A template counts as a config, unless a real config was found. Those of node-local proxies do
     // not count, because each serves only its own node.

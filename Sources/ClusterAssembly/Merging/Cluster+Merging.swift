@@ -48,6 +48,8 @@ extension Cluster {
     stated.formerName = formerName
     stated.requirements = stated.requirements?.normalizingClassNames(levels)
     builder.addDerivedFacts(to: &stated, from: components)
+    stated.installerEtcdList = builder.installerEtcdList(
+      besides: components.apiServers, matcher: components.matcher)
 
     let controllerManagers = builder.buildControllerInstances(
       .controllerManager, components.commands, components.apiServers)

@@ -8,6 +8,8 @@ extension ClusterBuilder {
     let endpoints: [Located<String>]
     /// The machine whose API server has the list; `nil` for all machines.
     let machine: String?
+    /// Whether it is `--etcd-servers`, which overrides the list in an installer's config.
+    let isFlag: Bool
   }
 
   /// All stated endpoint lists, with those from flags first.
@@ -16,11 +18,12 @@ extension ClusterBuilder {
       guard set.component == .apiServer, let flag = set.flag("etcd-servers"),
         !isOverriddenOnEveryNode(set), let endpoints = flag.list(in: file(flag.valueSpan.file))
       else { return nil }
-      return EndpointList(span: flag.valueSpan, endpoints: endpoints, machine: set.machines.name)
+      return EndpointList(
+        span: flag.valueSpan, endpoints: endpoints, machine: set.machines.name, isFlag: true)
     }
     return flags
       + documents.compactMap(\.part.endpointList).map {
-        EndpointList(span: $0.span, endpoints: $0.value, machine: nil)
+        EndpointList(span: $0.span, endpoints: $0.value, machine: nil, isFlag: false)
       }
   }
 
@@ -67,7 +70,8 @@ extension ClusterBuilder {
         }
         return machines.leadsToBalancer(url.host) ? [] : [endpoint]
       }
-      return EndpointList(span: list.span, endpoints: endpoints, machine: list.machine)
+      return EndpointList(
+        span: list.span, endpoints: endpoints, machine: list.machine, isFlag: list.isFlag)
     }
   }
 

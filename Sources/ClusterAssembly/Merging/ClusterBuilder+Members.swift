@@ -175,15 +175,28 @@ extension ClusterBuilder {
       guard let start = document.part.stated.start, let machine = node(of: document),
         machines.insert(machine).inserted
       else { return nil }
+      let way = joinThroughProxy(start) ?? start.value
       var mustMatchSettings = document.part.stated.mustMatchSettings
-      if case .joins = start.value {} else { mustMatchSettings = [:] }
+      if case .joins = way {} else { mustMatchSettings = [:] }
       let differing = mustMatchSettings.filter { key, value in
         (first?.mustMatchSettings[key]).map { $0.value != value.value } == true
       }.min { $0.key < $1.key }
       return SeparateServer(
-        machine: machine, start: differing.map { .differs(in: $0.key) } ?? start.value,
+        machine: machine, start: differing.map { .differs(in: $0.key) } ?? way,
         place: differing?.value.span ?? start.span)
     }
+  }
+
+  /// Returns the join of a server whose port looks like a typo, if a proxy listens on that port.
+  private func joinThroughProxy(_ start: Located<ServerStart>) -> ServerStart? {
+    guard case .joinAddressUnreachable(let rightURL?) = start.value,
+      let url = file(start.span.file)?.text(start.span),
+      url.hasSubstring("https://"), let port = EndpointURL.parse(url)?.port,
+      ![StandardPort.apiServer, StandardPort.rke2Supervisor].contains(port),
+      documents.flatMap(\.part.balancers).contains(where: { $0.listenPorts?.contains(port) == true }
+      )
+    else { return nil }
+    return .joins(port: EndpointURL.parse(rightURL)?.port)
   }
 
   /// Returns the servers whose current config does not put them in one cluster with the others.
@@ -264,14 +277,16 @@ extension ClusterBuilder {
       minMemberCount = 1
     }
 
-    let facts = membersNamed(by: usableLists)
-    guard facts.count >= minMemberCount, let span = usableLists.first?.span else { return nil }
+    guard let list = fullestList(among: usableLists) else { return nil }
+    let facts = membersNamed(by: list)
+    guard facts.count >= minMemberCount else { return nil }
 
     // An etcd unit without a name or URL runs one of the listed members. `MemberTable` pairs the two
     // only if the list is marked as complete.
     let hasAnonymousMember = found.entries.contains(where: \.fact.isAnonymous)
     return MemberSource(
-      facts: facts, span: span, precedence: derivedListPrecedence, isComplete: hasAnonymousMember)
+      facts: facts, span: list.span, precedence: derivedListPrecedence,
+      isComplete: hasAnonymousMember)
   }
 
   /// Returns the members of `source` with the facts found about them, and the found members that it omits.
@@ -334,8 +349,8 @@ extension ClusterBuilder {
   }
 
   /// Returns one member for each distinct endpoint that is not a loopback address.
-  private func membersNamed(by lists: [EndpointList]) -> [MemberFact] {
-    Self.distinctRemoteEndpoints(lists.flatMap(\.endpoints)).map { endpoint, _ in
+  private func membersNamed(by list: EndpointList) -> [MemberFact] {
+    Self.distinctRemoteEndpoints(list.endpoints).map { endpoint, _ in
       var fact = MemberFact(span: endpoint.span)
       fact.clientURLs = [endpoint]
       return fact

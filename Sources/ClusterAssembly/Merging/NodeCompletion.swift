@@ -115,7 +115,9 @@ extension ClusterBuilder {
     if let assumed, assumed.isFromProvisioner, referenced.count > assumed.zones.count {
       referenced = referenced.filter(\.hasNonBalancerSource)
     }
-    machines.adopt(referenced, standIns: standIns, runEtcd: !isDeclaredExternal)
+    machines.adopt(
+      referenced, standIns: standIns, statedCount: assumed?.zones.count,
+      runEtcd: !isDeclaredExternal)
 
     // kubectl prints three endpoints and only counts the rest.
     let counted = documents.map(\.part.stated.serving).first { $0.contains { $0.value.isEmpty } }
@@ -194,10 +196,9 @@ extension ClusterBuilder {
     var found: [ReferencedMachine] = []
     func isOfThisCluster(_ machine: ReferencedMachine) -> Bool {
       let host = machine.host.value
-      let isKnown = machines[host] != nil || machine.label.map { machines[$0] != nil } == true
       let isNearOnlyNode =
         addressed.count == 1 && found.isEmpty && addressed[0].isInSameSubnet(of: host)
-      return isKnown || taken.contains(host) || isNearOnlyNode
+      return machines.has(machine) || taken.contains(host) || isNearOnlyNode
     }
     // Lists that share a machine belong to the same cluster.
     while let next = lists.firstIndex(where: {
@@ -240,25 +241,44 @@ extension ClusterBuilder {
   /// Returns the machines in `--initial-cluster` and `--etcd-servers` lists.
   private func machinesOfMembers() -> [ReferencedMachine] {
     let lists = InitialClusterLists(documents)
-    let members = documents.indices.flatMap { lists.currentMembers(ofDocumentAt: $0) }
-    let own = members.compactMap { member -> ReferencedMachine? in
-      let urls = (member.peerURLs + member.clientURLs).compactMap { text in
-        EndpointURL.parse(text.value).map { (text, $0) }
-      }
-      guard let (text, url) = urls.first(where: { !$0.1.isLoopback }) else { return nil }
-      return ReferencedMachine(host: text.map { _ in url.host }, label: member.name?.value)
+    let named = documents.indices.map {
+      lists.currentMembers(ofDocumentAt: $0).compactMap(Self.machine)
     }
+    let areFlags = documents.map { $0.part.flagSets.contains { $0.component == .etcd } }
+    let own =
+      named.indices.filter { !areFlags[$0] }.flatMap { named[$0] }
+      + withoutConflicts(named.indices.filter { areFlags[$0] }.map { named[$0] })
     // If a file lists all members, any other endpoint is an alias or a mistake.
     let areListed = documents.contains {
       !$0.part.members.isEmpty && ($0.part.format == .haplan || $0.part.memberList.statedAt != nil)
     }
     if areListed { return own }
 
-    let endpoints = writtenEtcdServers.filter { $0.value.count > 1 }.flatMap { list in
+    let endpoints = writtenEtcdServers.filter { $0.value.count > 1 }.map { list in
       list.value.compactMap { EndpointURL.parse($0)?.host }.filter(machines.identifiesMachine)
         .map { ReferencedMachine(host: Located($0, list.span), label: nil) }
     }
-    return own + endpoints
+    return own + withoutConflicts(endpoints)
+  }
+
+  private static func machine(of member: MemberFact) -> ReferencedMachine? {
+    let urls = (member.peerURLs + member.clientURLs).compactMap { text in
+      EndpointURL.parse(text.value).map { (text, $0) }
+    }
+    guard let (text, url) = urls.first(where: { !$0.1.isLoopback }) else { return nil }
+    return ReferencedMachine(host: text.map { _ in url.host }, label: member.name?.value)
+  }
+
+  /// Returns the machines of the fullest list, and those of the others that have files. Conflicting lists do not add up.
+  private func withoutConflicts(_ lists: [[ReferencedMachine]]) -> [ReferencedMachine] {
+    func rank(_ list: [ReferencedMachine]) -> (Int, Int) {
+      (list.count(where: machines.has), list.count)
+    }
+
+    let fullest = HostTable(lists.max { rank($0) < rank($1) }?.map(\.host.value) ?? [])
+    return lists.flatMap { list in
+      list.filter { list.count == 1 || fullest.contains($0.host.value) || machines.has($0) }
+    }
   }
 }
 

@@ -18,9 +18,14 @@ struct EnvironmentPartition {
 
   init(_ documents: [Document]) {
     rest = documents
-    for word in Self.environments(of: documents) {
+    let common = PathName.common(documents.map(\.directory))
+    func words(_ document: Document) -> Set<Substring> {
+      PathClassifier.clusterWords(in: document.path, below: common)
+    }
+
+    for word in Self.environments(of: documents, words: words) {
       func isInside(_ document: Document) -> Bool {
-        PathClassifier.clusterWords(in: document.path).contains(word)
+        words(document).contains(word)
       }
       groups.append((String(word), rest.filter(isInside)))
       rest.removeAll(where: isInside)
@@ -29,7 +34,9 @@ struct EnvironmentPartition {
 
   /// Returns the words in which the paths of components with the same identity differ. A config may have been
   /// copied once by mistake, so a word must do this twice, unless it is a usual name for an environment.
-  private static func environments(of documents: [Document]) -> [Substring] {
+  private static func environments(of documents: [Document], words: (Document) -> Set<Substring>)
+    -> [Substring]
+  {
     var claimants: [Claim: [Document]] = [:]
     for document in documents where !document.part.isLive {
       let claims = [
@@ -50,18 +57,17 @@ struct EnvironmentPartition {
     var evidence: [Claim: Int] = [:]
     for (var claim, twins) in claimants
     where Set(twins.map { $0.isScriptList ? $0.path : $0.machine }).count > 1 {
-      for word in distinguishingWords(of: twins) {
+      for word in distinguishingWords(among: twins.map(words)) {
         claim.value = String(word)
         evidence[claim, default: 0] += PathClassifier.environments(in: claim.value).isEmpty ? 1 : 2
       }
     }
-    let words = evidence.filter { $0.value > 1 }.map { $0.key.value[...] }.uniqued.sorted()
-    return words.count > 1 ? words : []
+    let names = evidence.filter { $0.value > 1 }.map { $0.key.value[...] }.uniqued.sorted()
+    return names.count > 1 ? names : []
   }
 
   /// Returns the one word that each path has besides those that all have, or none if any path has no such word.
-  private static func distinguishingWords(of documents: [Document]) -> Set<Substring> {
-    let words = documents.map { PathClassifier.clusterWords(in: $0.path) }
+  private static func distinguishingWords(among words: [Set<Substring>]) -> Set<Substring> {
     let common = words.reduce(words[0]) { $0.intersection($1) }
     let own = words.map { $0.subtracting(common) }
     return own.allSatisfy { $0.count == 1 } ? Set(own.joined()) : []

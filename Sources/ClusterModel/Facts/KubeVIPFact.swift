@@ -74,6 +74,8 @@ public struct KubeVIPFact: Sendable {
   /// The check at `control_plane_health_check_address`. A node announces its BGP route only while the
   /// check passes, with or without an election (`bgpHealthCheckLoop` in pkg/cluster/service.go).
   @Boxed public var routeCheck: HealthCheck?
+  /// The setting with which it also announces the addresses of all LoadBalancer Services.
+  public var servicesSetting: Span?
   public var interface: Located<String>?
   /// The kubeconfig that the pod mounts from the host.
   public var kubeconfig: Located<String>?

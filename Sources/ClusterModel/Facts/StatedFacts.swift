@@ -84,6 +84,9 @@ public struct StatedFacts: Sendable {
   @Boxed public var unnamedNodePort: Located<Int>?
   /// The sections that can take lease timings, each located at the mapping from which its keys start.
   public var flagSections: [Located<FlagSection>] = []
+  /// The etcd endpoints in an installer's config, if an API server's own file overrides them. The installer restores
+  /// them when it writes that file again.
+  @Boxed public var installerEtcdList: EtcdServers?
   /// The directory of the patches that kubeadm applies to the static pods. haplan does not read them.
   public var kubeadmPatches: String?
   /// The deciding settings that are unknown, because a file sets them in a form that haplan does not read.

@@ -49,6 +49,8 @@ public struct VRRPInstance: Sendable {
   public var bypassingScript: Located<String>?
   /// Whether the instance tracks anything other than scripts.
   public var tracksNonScripts = false
+  /// Whether it tracks a file or a BFD session, which another program controls.
+  public var tracksOutsideState = false
   /// Whether some settings are in a missing file or a template.
   public var isIncomplete = false
   /// Whether a VIP or a unicast peer could not be read.
@@ -108,6 +110,8 @@ public struct VRRPScript: Sendable {
   public var probesOnlyAPIServer = false
   /// Whether the script's text is known, and never looks at the API server or its port.
   public var checksOnlyProxy = false
+  /// Whether it fails if the local proxy has no live backend; `nil` if that is unknown.
+  public var watchesBackends: Bool?
 
   public init(name: Located<String>) { self.name = name }
 

@@ -61,6 +61,12 @@ public struct FlagSection: Sendable, Hashable {
     return names.map { (keys + [$0]).joined(separator: ".") }
   }
 
+  /// Returns the entries for some flags, such as `leaderElectRetryPeriod: 2s`, if they are keys of one mapping.
+  package func nestedFields(setting flags: [FlagAssignment]) -> [String]? {
+    guard case .fields(let fields) = form, !keys.isEmpty else { return nil }
+    return flags.compactMap { flag in fields[flag.name].map { "\($0): \(flag.value)" } }
+  }
+
   /// Returns the section with those of the flags that it takes, inside the mappings that lead to it.
   package func data(setting flags: [FlagAssignment]) -> JSONValue {
     let section: JSONValue =

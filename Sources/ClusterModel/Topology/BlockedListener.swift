@@ -32,6 +32,8 @@ extension Cluster {
 
   /// Whether every load balancer holds a VIP that is next to the endpoint's address, but not the same.
   public var isEndpointUnheld: Bool {
+    // A node's own proxy does not serve the endpoint.
+    let balancers = balancers.filter { $0.kind != .nodeLocal }
     guard let host = (stated.endpointAddress ?? endpoint).map({ HostName.addressKey($0.value) }),
       !balancers.isEmpty
     else { return false }

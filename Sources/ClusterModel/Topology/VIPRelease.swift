@@ -62,6 +62,16 @@ extension Cluster {
 }
 
 extension LoadBalancer {
+  /// Whether a check of keepalived fails while the proxy runs but has no live backend; `nil` if that is unknown.
+  public var vrrpWatchesBackends: Bool? {
+    let answers = vrrp.flatMap { instance in
+      instance.scripts.map(\.watchesBackends)
+        + (instance.isIncomplete || instance.tracksOutsideState ? [nil] : [])
+    }
+    if answers.contains(true) { return true }
+    return vrrp.isEmpty || answers.contains(nil) ? nil : false
+  }
+
   /// Whether nothing that keepalived tracks can notice that the local API server has stopped.
   public var vrrpIgnoresAPIServer: Bool {
     vrrp.allSatisfy { $0.ignoresAPIServer && (bypassedListener != nil || !$0.tracksNonScripts) }

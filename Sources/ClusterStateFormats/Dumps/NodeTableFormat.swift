@@ -97,9 +97,10 @@ package enum NodeTableFormat: Format {
       rows("MACHINE TYPE", "ROLE", "NAMES").filter { $0["TAINTS"] == nil })
     let nodes =
       latest(rows("ROLES", "TAINTS").enumerated().compactMap { node($1, number: $0 + 1) }) + members
-      + rows("API SERVER AVAILABLE", "INITIALIZED").flatMap(replicas)
       + clusterctlTreeNodes(rows("MESSAGE"))
-      + rows("PROVIDERID", "NODE NAME").compactMap(machine)
+      + machines(
+        rows("PROVIDERID", "NODE NAME"),
+        ofControlPlanes: rows("API SERVER AVAILABLE", "INITIALIZED"))
     let podRows = rows("RESTARTS", "POD", "POD ID", "NAMES", "NODE")
     let pods = podRows.compactMap(ComponentPod.init)
     let isPart = tables.contains {
@@ -309,6 +310,24 @@ extension NodeTableFormat {
     let hasZone =
       steps.first == "aws:" && steps.count == 3 || steps.first == "gce:" && steps.count == 4
     return hasZone ? String(steps[steps.count - 2]) : nil
+  }
+
+  /// Returns the Machines, and the replicas of each control plane whose own Machines are not listed. Cluster API names
+  /// a Machine after its control plane.
+  static func machines(_ rows: [TextTable.Row], ofControlPlanes planes: [TextTable.Row])
+    -> [NodeRecord]
+  {
+    func owns(_ plane: TextTable.Row, _ row: TextTable.Row) -> Bool {
+      guard let owner = plane["NAME"]?.value, let name = row["NAME"]?.value else { return false }
+      return name.hasPrefix(owner + "-") && !name.dropFirst(owner.count + 1).contains("-")
+    }
+
+    let listed = rows.compactMap { row in
+      var record = machine(row)
+      if planes.contains(where: { owns($0, row) }) { record?.isControlPlane = true }
+      return record
+    }
+    return planes.filter { plane in !rows.contains { owns(plane, $0) } }.flatMap(replicas) + listed
   }
 
   /// Reads a row of `kubectl get machines`, and infers the control-plane role from the name.

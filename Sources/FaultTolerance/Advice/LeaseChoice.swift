@@ -17,7 +17,7 @@ extension FailoverModel {
   /// Chooses the longest timings that meet a limit in nanoseconds, and that no rule reports. It never
   /// changes etcd's timings, which may be long because a disk or a link is slow.
   package func leaseChoice(within limit: Int64) -> LeaseChoice {
-    guard !hasUnknownWait else { return .unknown }
+    guard !hasUnknownWait, !hasUnknownCoordinator else { return .unknown }
 
     let model = worstCase
     let slow = Component.electing.filter { model.exceeds(limit, by: $0) }
@@ -197,7 +197,8 @@ extension FailoverModel {
       limit: tenths * 100_000_000,
       // A slow request is worth naming only if nothing else needs as long a deadline.
       obstacles: obstacles.count > 1 ? obstacles.filter { $0 != .slowRequest } : obstacles,
-      loadBalancerWait: slow.map { waits(of: $0).loadBalancer }.max() ?? 0, guesses: guesses)
+      loadBalancerWait: slow.map { waits(of: $0).loadBalancer }.max() ?? 0, guesses: guesses,
+      isCoordinated: slow.contains(where: coordinatedComponents.contains))
   }
 
   /// Returns safe timings from the longest to the shortest. No duration grows from one to the next.

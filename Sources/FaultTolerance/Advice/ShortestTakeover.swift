@@ -11,6 +11,8 @@ package struct ShortestTakeover: Sendable, Equatable {
   let loadBalancerWait: Double
   /// The guesses that the limit does not rely on. It would be shorter if they were confirmed.
   let guesses: [Assumption]
+  /// Whether an API server assigns the lease, which takes longer than any stall.
+  let isCoordinated: Bool
 
   /// The limit as a value for `--failover`, such as `61.5s`.
   package var text: String { "\(Int(limit / 1_000_000).decimals(per: 1000))s" }
@@ -22,12 +24,12 @@ package struct ShortestTakeover: Sendable, Equatable {
         + Words.listed(guesses.map(\.text))
     }
 
-    var causes = obstacles.map(\.reason)
+    var causes = isCoordinated ? [TakeoverWaits.reasonOfCoordination] : obstacles.map(\.reason)
     if loadBalancerWait > 0 {
       let seconds = Int(loadBalancerWait.rounded(.up))
       causes.insert("a standby waits up to \(seconds) s for its load balancer", at: 0)
     }
-    return "the shortest possible limit is \(text), because "
+    return "the shortest limit that lease timings can meet is \(text), because "
       + causes.joined(separator: ", and because ")
   }
 }

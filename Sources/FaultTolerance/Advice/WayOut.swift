@@ -13,6 +13,8 @@ enum Speedup: CaseIterable {
   case localMember
   /// etcd runs with its own default timings, instead of longer ones.
   case defaultEtcdTimings
+  /// The controller manager and the scheduler elect their leaders themselves.
+  case uncoordinatedElection
 
   /// Returns whether the change would make a difference to a model.
   func isAvailable(in model: FailoverModel) -> Bool {
@@ -24,6 +26,7 @@ enum Speedup: CaseIterable {
     case .exemptLeases: return !model.cluster.failOpenWebhooks(delaying: .leases).isEmpty
     case .localAPIServer: return !model.componentsUsingEndpoint.isEmpty
     case .localMember: return model.listsSeveralMembers
+    case .uncoordinatedElection: return !model.coordinatedComponents.isEmpty
     case .defaultEtcdTimings:
       return (model.cluster.longestElectionTimeout ?? 0) > EtcdTiming.defaultElectionTimeout
     }
@@ -34,6 +37,7 @@ enum Speedup: CaseIterable {
     switch self {
     case .localAPIServer: model.componentsUsingEndpoint = []
     case .localMember: model.listsSeveralMembers = false
+    case .uncoordinatedElection: model.coordinatedComponents = []
     case .defaultEtcdTimings: model.elections = [ElectionTiming(.etcd)]
     case .closedConnections, .exemptLeases: break
     }
@@ -107,6 +111,8 @@ package struct WayOut {
     case .exemptLeases: Step(imperative: "exempt leases in kube-system from admission webhooks")
     case .localAPIServer: localAPIServerStep
     case .localMember: localMemberStep
+    case .uncoordinatedElection:
+      Step(imperative: "remove \(CoordinatedElection.gate) from the controllers' --feature-gates")
     case .defaultEtcdTimings: etcdTimingsStep
     }
   }

@@ -10,7 +10,7 @@ extension Assessment {
   /// election, or if it depends on an unknown timing of etcd.
   package func takeover(of component: Component) -> FailoverTime {
     let model = failover
-    guard !model.hasUnknownWait else { return .unknown }
+    guard !model.hasUnknownWait, !model.hasUnknownCoordinator else { return .unknown }
 
     return takeover(of: component, after: model.waits(of: component))
   }
@@ -19,7 +19,8 @@ extension Assessment {
   func takeover(of component: Component, waitingFor waits: Set<Wait>) -> FailoverTime {
     let model = failover
     let isElectionUnknown = waits.contains(.etcdElection) && model.elections == nil
-    return isElectionUnknown ? .unknown : takeover(of: component, after: model.durations(of: waits))
+    return isElectionUnknown || model.hasUnknownCoordinator
+      ? .unknown : takeover(of: component, after: model.durations(of: waits, for: component))
   }
 
   /// Returns the takeover time if these waits delay the standbys.
@@ -33,7 +34,9 @@ extension Assessment {
     let times = replicas.compactMap(TakeoverTimes.init)
     let isUniform = Set(times).count == 1
     var mean: Double?
-    if isUniform, let standbys { mean = times.first?.meanSeconds(standbys: standbys) }
+    if isUniform, !waits.isCoordinated, let standbys {
+      mean = times.first?.meanSeconds(standbys: standbys)
+    }
     return FailoverTime(
       earliestSeconds: times.map(\.earliestSeconds).min(), meanSeconds: mean,
       latestSeconds: latest, marginSeconds: times.map(\.marginSeconds).min(),
@@ -89,5 +92,14 @@ extension Assessment {
     let areSomeMissing = seen.count < all.count
     guard areSomeMissing, seen.contains(where: \.hasKnownFlags) else { return nil }
     return seen
+  }
+}
+
+extension Assessment {
+  /// Whether the limit on the failover time is the only requirement that is not met.
+  package var missesOnlyFailoverLimit: Bool {
+    let unmet = requirements.filter { $0.status == .notMet }
+    return !unmet.isEmpty
+      && unmet.allSatisfy { if case .takeover = $0.kind { true } else { false } }
   }
 }

@@ -115,8 +115,9 @@ extension EvidenceGap {
       switch assumption {
       case .installedOnGroups, .nodesFound: .nodeCount
       case .membersFound: .members
-      case .allEtcdEndpoints, .noLocalEtcdMember: .etcdEndpoints
-      case .sharedAddress: .vip
+      case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers, .oneListedMember:
+        .etcdEndpoints
+      case .sharedAddress, .everyNodeHoldsVIP, .taskRuns: .vip
       default: nil
       }
   }
@@ -242,6 +243,7 @@ extension Assessment {
   var evidenceGaps: [EvidenceGap] {
     var gaps = placeholderGaps
     gaps += entryPoint.balancers.compactMap { EvidenceGap(missingProxyOf: $0, in: cluster) }
+    gaps += [holderGap, endpointGap].compactMap(\.self)
     gaps += cluster.backendDoubts.map { EvidenceGap($0) }
     if let source = cluster.stated.countSource, let gap = EvidenceGap(source, in: cluster) {
       gaps.append(gap)
@@ -249,6 +251,34 @@ extension Assessment {
     gaps += cluster.missingFacts.compactMap { EvidenceGap($0, in: cluster) }
     gaps += premises.compactMap { EvidenceGap($0, in: cluster) }
     return gaps
+  }
+
+  /// The gap if the VIP may stay on a load balancer that has lost all of its backends.
+  private var holderGap: EvidenceGap? {
+    cluster.doubtfulHolder(among: model.clientPath.knownBalancers(in: cluster)).map { holder in
+      EvidenceGap(
+        reach: .clientAccess,
+        reason:
+          "no file shows that the VIP leaves \(holder.machineName) if all of its backends are down",
+        step: "list every API server as a backend of \(holder.machineName)", span: holder.span)
+    }
+  }
+
+  /// The gap if the endpoint is an IP address, and each load balancer only has another one.
+  private var endpointGap: EvidenceGap? {
+    let balancers = entryPoint.balancers
+    guard entryPoint.kind == .separateAddresses, let endpoint = cluster.endpoint,
+      let address = IPAddress.parse(HostName.addressKey(endpoint.value)),
+      balancers.allSatisfy({
+        !$0.holdsVIP
+          && $0.address.flatMap { IPAddress.parse($0.value) }.map { $0 != address } == true
+      })
+    else { return nil }
+
+    return EvidenceGap(
+      reach: .clientAccess, reason: "no load balancer has the endpoint's address, \(address)",
+      step: "if the load balancers share \(address), give each of them that `vip`",
+      span: endpoint.span)
   }
 
   /// A gap for each machine name, VIP or endpoint that is still a placeholder.

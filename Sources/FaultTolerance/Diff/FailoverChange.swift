@@ -29,7 +29,8 @@ package struct FailoverChange {
       tradeOffs.append("etcd replaces a leader that stalls for \(now) ms (was \(was) ms)")
     }
     if let (was, now) = Self.reduction(of: .renewDeadline, from: old, to: new) {
-      tradeOffs.append("a leader restarts if it cannot reach the API for \(now) (was \(was))")
+      tradeOffs.append(
+        "a leading controller restarts if it cannot reach the API for \(now) (was \(was))")
     }
     if let (was, now) = Self.reduction(of: .retryPeriod, from: old, to: new) {
       tradeOffs.append("each leader writes its lease every \(now) (was \(was))")

@@ -60,8 +60,11 @@ extension SystemModel {
         needsWorkingProxy ? balancersDown[peer.balancer] : balancerHostsDown[peer.balancer])
     }
 
+    // `HolderWithoutBackend` covers a holder whose checks do not notice the loss of its backends.
+    let noticesBackends = cluster.balancers[holder.balancer].vrrpWatchesBackends != false
     let holderCannotServe = formulas.any(of: [
-      processFailed(ofBalancer: holder.balancer), allBackendsDown(behind: holder.balancer),
+      processFailed(ofBalancer: holder.balancer),
+      noticesBackends ? allBackendsDown(behind: holder.balancer) : .never,
     ])
     return formulas.all(of: rivalsOut + [holderCannotServe])
   }

@@ -34,6 +34,7 @@ final class SystemModel {
   var vipMayStay = Formula.never
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
   var leaseUnreachable = Formula.never
+  var holdersWithoutBackend: [HolderWithoutBackend] = []
   private(set) var nodesDown: [Formula] = []
   /// The condition under which each worker that runs a dependency is down, by name.
   private(set) var workersDown: [String: Formula] = [:]

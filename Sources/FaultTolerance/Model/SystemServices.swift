@@ -14,7 +14,10 @@ extension SystemModel {
 
     let missingServingFact = missingServingFact
     leaseUnreachable = unreachableLease()
-    let endpointDown = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
+    holdersWithoutBackend = findHoldersWithoutBackend()
+    let endpointDown = formulas.any(
+      of: [unreachableCondition(clientPath), leaseUnreachable]
+        + holdersWithoutBackend.map(\.condition))
     recordCondition(
       of: .apiWrite, unknownReason: missingServingFact ?? missingFact(of: clientPath),
       storeDown: storeDown, componentsDown: endpointDown)

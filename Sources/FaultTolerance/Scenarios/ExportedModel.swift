@@ -83,7 +83,7 @@ extension Assessment {
   }
 
   /// Returns the elements that are down after each failure, from one model.
-  func elementsDown(afterEach failures: [[Element]]) -> [[Element]] {
+  package func elementsDown(afterEach failures: [[Element]]) -> [[Element]] {
     // The conditions add formulas, so they need a model of their own.
     let model = SystemModel(cluster)
     let conditions = (classes.flatMap(self.elements) + workers).uniqued.compactMap { element in
@@ -210,6 +210,8 @@ extension SystemModel {
       }
     }
     add("no remaining kube-vip can reach its lease", when: leaseUnreachable, unless: noServer)
+    let holders = formulas.any(of: holdersWithoutBackend.map(\.condition))
+    add("the load balancer that holds the VIP has no live backend", when: holders, unless: noServer)
     addAllDown("no scheduler is up", inventory.schedulers, unless: noServer)
     addAllDown("no controller manager is up", inventory.controllerManagers, unless: noServer)
     return causes

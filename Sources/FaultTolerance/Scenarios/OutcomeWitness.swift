@@ -113,6 +113,10 @@ extension ScenarioState {
     if states.holds(model.leaseUnreachable), firstWorkingRoute(through: path) != nil {
       return "if the failed node held the VIP, no other kube-vip can reach the lease"
     }
+    if let holder = model.holdersWithoutBackend.first(where: { states.holds($0.condition) }) {
+      return
+        "\(cluster.balancers[holder.balancer].machineName) keeps the VIP, although none of its backends is serving"
+    }
     let rejected = cluster.serversRejectedByClients
     if serving.allSatisfy(rejected.contains) {
       return

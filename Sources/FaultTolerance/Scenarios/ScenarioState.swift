@@ -12,7 +12,7 @@ struct ScenarioState {
   init(_ model: SystemModel, failed: Set<Int>) {
     self.model = model
     self.failed = failed
-    let states = model.formulas.states(failed: failed)
+    let states = model.states(afterFailing: failed)
     self.states = states
     serving = model.serversDown.indices.filter { !states.holds(model.serversDown[$0]) }
   }

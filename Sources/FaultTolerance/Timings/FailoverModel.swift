@@ -13,6 +13,8 @@ package struct FailoverModel {
   package internal(set) var listsSeveralMembers: Bool
   /// The components that reach the API through the endpoint, and so depend on its load balancers.
   package internal(set) var componentsUsingEndpoint: [Component]
+  /// The components whose leases an API server assigns.
+  package internal(set) var coordinatedComponents: [Component]
   /// The changes that the model assumes to be made, although the cluster does not have them.
   var assumedChanges: Set<Speedup> = []
 
@@ -24,6 +26,7 @@ package struct FailoverModel {
     elections = cluster.etcdElections
     listsSeveralMembers = cluster.etcdServerLists.contains(where: \.hasSeveralMembers)
 
+    coordinatedComponents = Component.electing.filter(cluster.isCoordinated)
     componentsUsingEndpoint = []
     if cluster.controllerManagers.contains(where: Self.usesEndpoint) {
       componentsUsingEndpoint.append(.controllerManager)
@@ -73,7 +76,7 @@ package struct FailoverModel {
   // MARK: Waits
 
   /// Returns the lengths of these waits. An election of unknown length counts as none.
-  func durations(of waits: Set<Wait>) -> TakeoverWaits {
+  func durations(of waits: Set<Wait>, for component: Component) -> TakeoverWaits {
     // With stacked etcd, every control-plane node has a member.
     let waitsForElection = waits.contains(.etcdElection) || assumedChanges.contains(.localMember)
     let closesConnections = assumedChanges.contains(.closedConnections)
@@ -81,12 +84,37 @@ package struct FailoverModel {
       etcdElection: waitsForElection ? electionSeconds : 0,
       includesDeadMember: waits.contains(.deadMember),
       loadBalancer: waits.contains(.loadBalancer)
-        ? assessment.reconnectionSeconds(ifConnectionsAreClosed: closesConnections) : 0)
+        ? assessment.reconnectionSeconds(ifConnectionsAreClosed: closesConnections) : 0,
+      isCoordinated: coordinatedComponents.contains(component),
+      coordinatorTimings: waits.contains(.coordinator) ? coordinatorTimings ?? [] : [])
   }
+
+  /// The timings with which each API server competes to be the coordinator; `nil` if one is unknown or invalid.
+  private var coordinatorTimings: [LeaseTimings]? {
+    let servers = cluster.invocations(of: .apiServer)
+    // An installer's other flags may be unknown, but none sets these.
+    let timings = servers.compactMap { server -> LeaseTimings? in
+      let values = LeaderElection.Timing.allCases.compactMap { timing -> Int64? in
+        guard let flag = server.flag(timing.flag(of: .apiServer))?.flag else {
+          return timing.standard
+        }
+        return flag.text.flatMap { try? GoDuration.parse($0).get() }
+      }
+      return values.count == 3
+        ? LeaseTimings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2]) : nil
+    }
+    guard timings.count == servers.count, !timings.contains(where: \.isRefused) else { return nil }
+    return timings.isEmpty ? [.standard] : timings
+  }
+
+  /// Whether a standby may wait for a coordinator whose timings are unknown.
+  var hasUnknownCoordinator: Bool { !coordinatedComponents.isEmpty && coordinatorTimings == nil }
 
   /// Returns the waits after each kind of single failure that leaves a standby of this component.
   func possibleWaits(of component: Component) -> [TakeoverWaits] {
-    WaitCauses(for: component, in: self).afterSingleFailures.map(durations)
+    WaitCauses(for: component, in: self).afterSingleFailures.map {
+      durations(of: $0, for: component)
+    }
   }
 
   /// Returns the waits after the single failure that delays a standby of this component the most.
@@ -189,6 +217,14 @@ package struct TakeoverWaits: Equatable {
   package var includesDeadMember = false
   /// The seconds until a standby that connects through a load balancer has left a dead API server.
   package var loadBalancer = 0.0
+  /// Whether an API server has to assign the lease.
+  package var isCoordinated = false
+  /// The effect of that, as a clause.
+  package static let reasonOfCoordination =
+    "with \(CoordinatedElection.gate), a standby also waits for the API servers' own lease "
+    + "(--\(LeaderElection.Timing.lease.flag(of: .apiServer)))"
+  /// The timings of the API servers' own election, if the failure may also take the one that assigns leases.
+  var coordinatorTimings: [LeaseTimings] = []
 }
 
 extension Assessment {

@@ -39,11 +39,35 @@ struct TakeoverTimes: Hashable {
       let quickestDelay = standbys.map { delays[$0] }.min() ?? delays[leader]
       return times[leader].recordedLeaseSeconds + quickestDelay
     }
-    guard let latest = latestByLeader.max() else { return nil }
+    let worst =
+      waits.isCoordinated ? coordinatedSeconds(of: times, after: waits) : latestByLeader.max()
+    guard let latest = worst else { return nil }
 
     // A floating-point error must not put a time above a limit that it equals.
     let nanosecondsPerSecond = 1e9
     return (latest * nanosecondsPerSecond).rounded() / nanosecondsPerSecond
+  }
+
+  /// Returns the worst case if an API server assigns the lease. That one has to run and to notice the expiry. It then
+  /// waits for the dead candidate, and picks any standby, which learns that at its next poll.
+  private static func coordinatedSeconds(of times: [TakeoverTimes], after waits: TakeoverWaits)
+    -> Double?
+  {
+    guard let lease = times.map(\.recordedLeaseSeconds).max(),
+      let retry = times.map(\.retrySeconds).max()
+    else { return nil }
+
+    // The API servers hold their own election through etcd, without a load balancer.
+    let etcdWaits = TakeoverWaits(
+      etcdElection: waits.etcdElection, includesDeadMember: waits.includesDeadMember)
+    let untilNewCoordinator = latestSeconds(of: waits.coordinatorTimings, after: etcdWaits) ?? 0
+    let stall = max(
+      waits.etcdElection, waits.includesDeadMember ? Double(Stall.deadMemberSeconds) : 0)
+    let untilBallot = max(untilNewCoordinator, max(lease, stall) + CoordinatedElection.checkSeconds)
+    // The check that ends the ballot can come just too early, and is then repeated.
+    return untilBallot + CoordinatedElection.ballotSeconds + CoordinatedElection.checkSeconds
+      + (1 + LeaseTimings.jitterFactor) * retry
+      + waits.loadBalancer
   }
 
   /// Returns the worst case over several failures, each with its own waits.

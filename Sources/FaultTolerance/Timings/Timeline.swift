@@ -56,7 +56,7 @@ extension Assessment {
     return combinations.map { waits in
       Takeover(
         time: takeover(of: component, waitingFor: waits),
-        waits: effective(model.durations(of: waits), for: component),
+        waits: effective(model.durations(of: waits, for: component), for: component),
         conditions: Wait.allCases.compactMap { wait in
           causes[wait].map { ($0, waits.contains(wait)) }
         })

@@ -9,6 +9,8 @@ enum Wait: CaseIterable {
   case deadMember
   /// It takes an API server or a load balancer that the standby may be connected to.
   case loadBalancer
+  /// It takes an API server, which may be the one that assigns the lease.
+  case coordinator
 }
 
 /// The elements whose loss makes a standby of one component wait.
@@ -48,6 +50,10 @@ struct WaitCauses {
     }
     if !isExternal {
       ofUnseenNode = model.listsSeveralMembers ? [.etcdElection, .deadMember] : [.etcdElection]
+    }
+    if model.coordinatedComponents.contains(component) {
+      add(.coordinator, causedBy: cluster.apiServers.map { Element(.apiServer, $0.name) })
+      ofUnseenNode.insert(.coordinator)
     }
   }
 

@@ -116,26 +116,20 @@ package struct WhatIfQuestion: Sendable {
   private func instances(
     of unnamed: [UnnamedFailure], in assessments: [Assessment], besides others: [Element]
   )
-    throws(Refusal) -> [[(element: Element, isKnown: Bool)]]
+    throws(Refusal) -> [[UnnamedFailure.Instance]]
   {
-    var instances = assessments.map { _ in [(element: Element, isKnown: Bool)]() }
-    for failure in unnamed {
-      var isFound = false
-      for (index, assessment) in assessments.enumerated() {
-        let failed =
-          others.filter(assessment.has) + unavailableElements(of: assessment)
-          + instances[index].map(\.element)
-        guard let instance = failure.instance(in: assessment, besides: failed) else { continue }
-        instances[index].append(instance)
-        isFound = true
-      }
-      guard isFound else {
-        throw Refusal(
-          "--fail \(failure.word): the input shows no \(Words.noun(of: failure.failureClass)) that is still up"
-        )
-      }
+    let instances = assessments.map { assessment in
+      UnnamedFailure.worstInstances(
+        of: unnamed, in: assessment,
+        besides: others.filter(assessment.has) + unavailableElements(of: assessment)
+      )
     }
-    return instances
+    for (index, failure) in unnamed.enumerated() where instances.allSatisfy({ $0[index] == nil }) {
+      throw Refusal(
+        "--fail \(failure.word): the input shows no \(Words.noun(of: failure.failureClass)) that is still up"
+      )
+    }
+    return instances.map { $0.compactMap(\.self) }
   }
 
   /// Returns whether the answer is a list of failures. For maintenance, it shows which ones are still survived.

@@ -184,6 +184,7 @@ struct KubeadmReader {
       whole.stated.hosts = current.stated.hosts
       whole.stated.setups = current.stated.setups
       whole.stated.kubeadmPatches = current.stated.kubeadmPatches
+      whole.stated.unnamedNodePort = current.stated.unnamedNodePort
       whole.endpoint = current.endpoint
       whole.flagSets = current.flagSets
       current = whole

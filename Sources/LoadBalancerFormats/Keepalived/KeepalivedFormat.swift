@@ -145,6 +145,7 @@ struct KeepalivedReader {
       guard own.contains(where: { vrrp[$0].tracksService }) else { continue }
       for index in own where !vrrp[index].tracksService {
         (vrrp[index].tracksService, vrrp[index].tracksNonScripts) = (true, true)
+        vrrp[index].tracksOutsideState = true
       }
     }
     var balancers = virtualServers.map { balancer(of: $0) }
@@ -274,7 +275,7 @@ struct KeepalivedReader {
         instance.tracksNonScripts || watched.isEmpty || weighted.count < watched.count
     case "track_file", "track_bfd":
       instance.tracksService = true
-      instance.tracksNonScripts = true
+      (instance.tracksNonScripts, instance.tracksOutsideState) = (true, true)
     default: break
     }
   }
@@ -330,6 +331,7 @@ struct KeepalivedReader {
     script.probesOnlyAPIServer = text?.probesOnlyAPIServer == true
     script.checksOnlyProxy = text?.checksOnlyProxy == true
     script.localPorts = text?.localPorts
+    script.watchesBackends = block.name == "vrrp_track_process" ? false : text?.watchesBackends
     if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
       let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
     {

@@ -10,6 +10,11 @@ struct KeepalivedScript {
     "systemctl", "docker", "crictl", "source",
   ]
 
+  /// The programs with which a script can ask a proxy about its backends, or run other code.
+  private static let clients: Set<Substring> = [
+    "curl", "wget", "socat", "openssl", "kubectl", "source", "python3", "stat",
+  ]
+
   private let words: [Substring]
   /// The ports that the script probes on its own machine, if they are known.
   let localPorts: Located<[Int]>?
@@ -38,6 +43,23 @@ struct KeepalivedScript {
       && !words.contains { word in
         ["\(StandardPort.apiServer)", "apiserver", "${"].contains(where: word.hasSubstring)
       }
+  }
+
+  /// Whether it fails if the proxy has no live backend, as a request for the API does. A proxy still runs and accepts
+  /// connections then. The result is `nil` if the script may do anything else.
+  var watchesBackends: Bool? {
+    let requestsAPI = words.contains { word in
+      word.hasPrefix("https://")
+        && ["/healthz", "/livez", "/readyz", "/version", ":\(StandardPort.apiServer)"].contains(
+          where: word.hasSubstring)
+    }
+    if requestsAPI { return true }
+
+    let programs = Set(words.map { $0.split(separator: "/").last ?? "" })
+    let mayRequest =
+      !programs.isDisjoint(with: Self.clients)
+      || words.contains { $0.hasSubstring("://") || $0.hasSuffix(".sh") }
+    return !mayRequest && !programs.isDisjoint(with: Self.otherChecks) ? false : nil
   }
 
   /// Whether every probe is a request to the API server's port on the same machine.

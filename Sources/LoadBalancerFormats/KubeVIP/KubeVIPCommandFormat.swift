@@ -40,6 +40,9 @@ package enum KubeVIPCommandFormat: Format {
     let method = words.value(of: "--lbForwardingMethod")?.value.inLowercase ?? ""
     settings.forwardsToOtherNodes = .defaulted(
       has("--enableLoadBalancer") && KubeVIPFact.forwardingMethods.contains(method))
+    if has("--services"), !has("--lbClassOnly") {
+      settings.servicesSetting = words.first { $0.value.hasPrefix("--services") }?.span
+    }
     settings.usesBGP = .defaulted(has("--bgp"))
     settings.usesRoutingTable = .defaulted(has("--table"))
     // The printed manifest does not mount the CA, so its path alone proves nothing.

@@ -191,22 +191,16 @@ package struct KubeVIPReader {
       settings.forwardsToOtherNodes = flag(variables["lb_enable"])
     }
 
+    // With `lb_class_only`, it leaves the Services without its class to another controller.
+    if flag(variables["svc_enable"]).value == true, flag(variables["lb_class_only"]).value == false
+    {
+      settings.servicesSetting = variables["svc_enable"]?.valueSpan
+    }
+
     settings.usesBGP = flag(variables["bgp_enable"])
     settings.usesRoutingTable = flag(variables["vip_routingtable"])
   }
 
-  /// The environment variables that kube-vip reads (pkg/kubevip/config_envvar.go).
-  private static let knownVariables = Keywords(
-    "kube-vip",
-    usual: """
-      vip_arp vip_interface vip_address vip_cidr vip_subnet vip_leaderelection vip_leasename \
-      vip_leaseduration vip_renewdeadline vip_retryperiod vip_nodename cp_enable cp_namespace \
-      svc_enable svc_election lb_enable lb_port lb_fwdmethod bgp_enable bgp_as bgp_peers
-      """,
-    further: """
-      vip_arpRate vip_ddns cp_detect svc_namespace svc_leasename bgp_peeras bgp_peerpass bgp_routerid \
-      vip_servicesinterface vip_leaseannotations vip_loglevel bgp_peeraddress
-      """)
   /// The variables that make kube-vip exit at startup if they do not parse (`ParseEnvironment`).
   private static let numericVariables: Set<String> = [
     "vip_leaseduration", "vip_renewdeadline", "vip_retryperiod", "port", "lb_port",
@@ -228,6 +222,10 @@ package struct KubeVIPReader {
     let word = ConfigWord(text: name.text, span: name.valueSpan)
     if name.text.hasSubstring("_"), let problem = Self.knownVariables.problem(word) {
       facts.report(problem.message, name.valueSpan)
+    } else if Self.isUnknown(variable: name.text) {
+      let reason =
+        "no known release of kube-vip reads `\(name.text.prefix(60))`; if yours is newer, suppress this finding"
+      facts.mark(Located(name.text, name.valueSpan), .ignoredSetting(reason, losesFlags: false))
     } else if Self.numericVariables.contains(name.text), Int32(text) == nil {
       facts.report(
         "kube-vip expects a number for \(name.text), not `\(text.prefix(60))`", value.span)

@@ -173,7 +173,7 @@ extension Plan {
       }
       return best.changes == 0
         ? "no changes needed"
-        : "fewest possible changes: \(Words.counted(best.changes, "machine")) moved, added or removed"
+        : "fewest changes without a new \(DomainType(request.level).noun): \(Words.counted(best.changes, "machine")) moved, added or removed"
     }
     let found = "best placement found before the search stopped at \(steps) steps"
     guard let least = costLowerBound, least < best.cost else {

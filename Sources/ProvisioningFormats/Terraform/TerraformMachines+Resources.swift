@@ -98,6 +98,9 @@ extension TerraformMachines {
     // Two subnets may be in one zone, so a subnet stands for a zone only if the whole cluster is in it.
     let neighbors = [.controlPlane, .etcd, role].flatMap { machines(in: resources, for: $0) }
     let hasOneSubnet = Set(neighbors.map { Self.subnet(of: $0.resource)?.value }).count == 1
+    // Likewise, one expression for every machine's host is one hypervisor, whatever its value.
+    let hosts = neighbors.map { hostExpression(of: $0.resource) }
+    let sharedHost = Set(hosts.map { $0?.value }).count == 1 ? hosts[0] : nil
     for (resource, rest) in machines(in: resources, for: role) {
       let (label, body) = (resource.labels[1], resource.body)
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
@@ -125,6 +128,10 @@ extension TerraformMachines {
         let fields = body.attributes.map { ($0.name, $0.value.resolving(each: each)) }
         entry.domains = row(fields, at: label.span).domains
         if entry.domains.isEmpty, let zone { entry.domains = [.zone(zone)] }
+        if let sharedHost {
+          entry.domains.append(
+            FailureDomain(level: "hypervisor", names: [sharedHost.value], span: sharedHost.span))
+        }
         let address = TerraformMachine.address(in: body)
         if isState, let address { entry.addresses = [address] }
       }
@@ -157,6 +164,18 @@ extension TerraformMachines {
     let isConstant =
       path.hasSuffix(".id") && !["count.", "each."].contains(where: path.hasSubstring)
     return isConstant ? Located(String(path.dropLast(".id".count)), value.span) : nil
+  }
+
+  /// Returns the reference that gives all instances of a resource their hypervisor, if its value is unknown.
+  private func hostExpression(of resource: HCLBody.Block) -> Located<String>? {
+    let references = resource.body.attributes.compactMap { attribute -> Setting? in
+      guard case .reference(let path) = attribute.value,
+        !["count.", "each."].contains(where: path.value.hasSubstring)
+      else { return nil }
+      return (attribute.name, .string(path))
+    }
+    let host = row(references, at: resource.span).domains.first { $0.level == "hypervisor" }
+    return host.map { Located($0.names[0], $0.span) }
   }
 
   /// Returns the zone that a subnet's own resource states.

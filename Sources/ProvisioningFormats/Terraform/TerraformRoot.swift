@@ -127,7 +127,9 @@ final class TerraformRoot {
     let counts = settings.filter(machines.countsControlPlane).map(\.key.value)
     let named = blocks.map { Self.naming($0, byCountIn: module, variables: counts) }
     let rancherClusters = machines.rancherClusters(in: body)
-    if rancherClusters.count > 1 { return rancherClusters }
+    // Rancher's pools say where etcd runs, which a variable that counts one of them does not.
+    let hasOwnEtcdPool = rancherClusters.contains { !$0.etcdHosts.isEmpty }
+    if rancherClusters.count > 1 || hasOwnEtcdPool { return rancherClusters }
 
     let created = machines.created(in: HCLBody(blocks: named + resources))
     // The resources outrank a variable that is merely named like a count or a list of their machines.

@@ -61,7 +61,11 @@ struct TerraformScope {
       return .object(fields.map { ($0.key, evaluate($0.value, depth: depth + 1)) }, span)
     case .reference(let path):
       guard path.value.hasPrefix("var.") || path.value.hasPrefix("local.") else { return value }
-      return resolve(path.value[...], depth: depth) ?? .unknown(path.span)
+      // A variable without a value is still the same wherever it is used.
+      let isUnassigned =
+        path.value.hasPrefix("var.")
+        && variables[String(path.value.dropFirst(4).prefix { !".[".contains($0) })] == nil
+      return resolve(path.value[...], depth: depth) ?? (isUnassigned ? value : .unknown(path.span))
     case .unknown(let span):
       guard span.range.count <= 200, let text = files[span.file]?.text(span) else { return value }
       // Before Terraform 0.12, every expression was written as an interpolation.

@@ -32,6 +32,11 @@ extension DesignComparison {
 
   // MARK: Sizes
 
+  /// The noun for a column. A spec may be a proposal, but an installer's config or a dump is a cluster.
+  var columnNoun: String {
+    designs.allSatisfy { $0.described.cluster.formats == [.haplan] } ? "design" : "cluster"
+  }
+
   /// The number of machines in each design. A design of unknown size counts as the largest.
   private var sizes: [Int] { figures("machines").map { $0?.count ?? .max } }
 
@@ -45,7 +50,7 @@ extension DesignComparison {
   /// Returns the noun for `smallest(of:)`, which cannot rank a design of unknown size.
   func noun(forSmallestOf columns: [Int]) -> String {
     let isEachSizeKnown = columns.allSatisfy { sizes[$0] != .max }
-    let noun = Words.noun("design", for: smallest(of: columns).count)
+    let noun = Words.noun(columnNoun, for: smallest(of: columns).count)
     return "smallest \(noun)\(isEachSizeKnown ? "" : " of known size")"
   }
 
@@ -133,7 +138,7 @@ extension DesignComparison {
       let areMachinesKnown = figures("tolerance/machine").allSatisfy { $0?.count != nil }
       let limit =
         areMachinesKnown
-        ? ", but none of these designs survives every loss of \(Words.counted(failure.count, "machine"))"
+        ? ", but none of these \(Words.plural(columnNoun)) survives every loss of \(Words.counted(failure.count, "machine"))"
         : ""
       return [
         choice, "\(subject(columns, "also survives", "also survive")) the loss of \(loss)\(limit)",
@@ -162,7 +167,7 @@ extension DesignComparison {
       isCertain ? (chosen.count == 1 ? "that survives" : "that survive") : "known to survive"
     let designs =
       chosen == survivors
-      ? "only \(Words.noun("design", for: chosen.count))" : noun(forSmallestOf: survivors)
+      ? "only \(Words.noun(columnNoun, for: chosen.count))" : noun(forSmallestOf: survivors)
     return "\(subject(chosen, "is", "are")) the \(designs) \(verb) \(phrase(for: failures))"
   }
 

@@ -82,7 +82,7 @@ extension DesignComparison {
   var hasImpossibleRequirement: Bool { !impossibleRequirements.isEmpty }
 
   /// "Neither design" or "No design".
-  private var noDesign: String { names.count == 2 ? "Neither design" : "No design" }
+  private var noDesign: String { "\(names.count == 2 ? "Neither" : "No") \(columnNoun)" }
 
   private func columns(meeting isMet: Bool, _ row: Row) -> [Int] {
     names.indices.filter { row.figures[$0]?.meaning == .requirement(isMet: isMet) }

@@ -43,33 +43,63 @@ package struct FleetSummary {
         ? "none" : parts.map { "\(count($0)) \($0.word)" }.joined(separator: ", ")
     }
 
+    /// The numbers of control-plane nodes, voting etcd members and zones; `nil` if one is unknown.
+    private var nodeCount: Int? {
+      assessment.cluster.isControlPlaneComplete ? assessment.cluster.controlPlaneNodes.count : nil
+    }
+    private var memberCount: Int? {
+      assessment.cluster.etcd.isComplete ? assessment.cluster.etcd.voters.count : nil
+    }
+    private var zoneCount: Int? {
+      let count = assessment.elements(of: .domain("zone")).count
+      return count > 0 ? count : nil
+    }
+
+    /// The longest failover of the controller manager or the scheduler in seconds; `nil` unless both are known.
+    private var failoverSeconds: Double? {
+      let times = Component.electing.compactMap { assessment.takeover(of: $0).latestSeconds }
+      return times.count == Component.electing.count ? times.max() : nil
+    }
+
+    /// Those four figures as text. An unknown one is empty.
+    var figures: [String] {
+      [nodeCount, memberCount, zoneCount].map { $0.map(String.init) ?? "" } + [
+        failoverSeconds.map(assessment.takeoverDigits) ?? ""
+      ]
+    }
+
     /// The text for each column of `header`.
     var cells: [String] {
       // Clusters with the same name have their path appended, which would repeat the next column.
       var identity = assessment.cluster.identity
       if identity.path == path { identity.path = nil }
-      return [
-        identity.text, path, profile.rawValue, requirementCounts,
+      let shown = zip(figures, ["", "", "", " s"]).map { $0.isEmpty ? "-" : $0 + $1 }
+      return [identity.text, path, profile.rawValue] + shown + [
+        requirementCounts,
         summary.headline
           + (summary.errors.isEmpty ? "" : " (\(Words.counted(summary.errors.count, "error")))"),
       ]
     }
   }
 
-  private static let header = ["Cluster", "Path", "Profile", "Requirements", "Fault tolerance"]
+  private static let header = [
+    "Cluster", "Path", "Profile", "Nodes", "etcd", "Zones", "Failover", "Requirements",
+    "Fault tolerance",
+  ]
 
   /// The positions in `header`.
   private enum Column {
     static let name = 0
     static let path = 1
     static let profile = 2
-    static let requirements = 3
-    static let verdict = 4
+    static let figures = [3, 4, 5, 6]
+    static let requirements = 7
+    static let verdict = 8
 
     /// The choices of columns before the verdict, widest first.
     static let layouts = [
-      [name, path, profile, requirements], [name, profile, requirements], [name, requirements],
-      [name],
+      [name, path, profile] + figures + [requirements], [name, profile] + figures + [requirements],
+      [name] + figures + [requirements], [name] + figures, [name],
     ]
   }
 
@@ -94,7 +124,7 @@ package struct FleetSummary {
   /// The narrowest last column that is still easy to read.
   private static let minVerdictWidth = 34
 
-  /// Returns aligned columns. If they are too wide, the path and then the profile and the requirements are
+  /// Returns aligned columns. If they are too wide, the path, the profile, the requirements and then the figures are
   /// omitted, and the last column wraps.
   package func text(on terminal: Terminal) -> [UInt8] {
     let grid = [Self.header.map { $0.uppercased() }] + rows.map { $0.cells.map(terminal.shown) }
@@ -145,13 +175,16 @@ package struct FleetSummary {
 
   /// Returns the rows as CSV.
   package func csv() -> [UInt8] {
-    let header = ["cluster", "path", "profile", "mark", "verdict", "met", "notMet", "notProven"]
+    let header = [
+      "cluster", "path", "profile", "mark", "verdict", "met", "notMet", "notProven", "nodes",
+      "etcdMembers", "zones", "failoverSeconds",
+    ]
     return TableCSV.render(
       [header]
         + rows.map { row -> [String] in
           let mark = row.summary.mark.trimmedEnd
           return [row.name, row.path, row.profile.rawValue, mark, row.summary.headline]
-            + RequirementResult.Status.allCases.map { String(row.count($0)) }
+            + RequirementResult.Status.allCases.map { String(row.count($0)) } + row.figures
         })
   }
 

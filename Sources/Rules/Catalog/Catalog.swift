@@ -89,6 +89,7 @@ package enum Catalog {
     KeepalivedWeightIneffective.self,
     KopsInstanceGroupMultiZone.self,
     KubeVIPAdminConfAtInit.self,
+    KubeVIPBesideServiceLB.self,
     KubeVIPLeaseRatio.self,
     KubeVIPLeaseThroughVIP.self,
     KubeVIPNotServing.self,

@@ -41,6 +41,12 @@ struct LeaseFix {
     let names = placement.names(writtenBy: changes)
     if names.isEmpty { return flagsTitle }
 
+    // kOps has its own name for each timing.
+    let fields = placement.sections.firstResult {
+      $0.value.nestedFields(setting: timings.assignments)
+    }
+    if let fields { return "set \(Words.listed(fields)) in \(Words.listed(names))" }
+
     let isNew = electors.allSatisfy { $0.place(LeaderElection.Timing.allCases) == nil }
     guard isNew, !placement.sections.contains(where: \.value.hasFields) else {
       return "set \(timings.phrase) in \(Words.listed(names))"

@@ -99,6 +99,9 @@ struct TakeoverAdvice {
 
     // The reason for an impossible limit names the other waits itself.
     if case .impossible = choice { return }
+    if waits.contains(where: \.isCoordinated) {
+      violation.notes.append(TakeoverWaits.reasonOfCoordination)
+    }
     if waits.contains(where: \.includesDeadMember) {
       violation.notes.append(Stall.deadMember.reason)
     }

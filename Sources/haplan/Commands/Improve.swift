@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterModel
 import Discovery
+import FaultTolerance
 import Fixing
 import HaplanKit
 import Planning
@@ -134,7 +135,12 @@ struct Improve: ClusterCommand {
     // The flags of one node's file can be fixed in full, although it shows no topology.
     let isFullyFixed = survive.isEmpty && !result.changes.isEmpty && result.tasks.isEmpty
     return result.answers.filter { entry in
-      if case .unknown = entry.answer { !isFullyFixed } else { true }
+      guard case .unknown = entry.answer else { return true }
+
+      let requirements = entry.assessment.requirements
+      let meetsRequirements =
+        survive.isEmpty && !requirements.isEmpty && requirements.allSatisfy { $0.status == .met }
+      return !isFullyFixed && !meetsRequirements
     }
   }
 
@@ -171,7 +177,11 @@ struct Improve: ClusterCommand {
     }
 
     let answers = decisiveAnswers(of: result)
-    try end(answers)
+    // The steps under "Left for you" already say how to reach a failover limit.
+    let isOnlyTooSlow = answers.allSatisfy {
+      $0.isResolved || $0.assessment.missesOnlyFailoverLimit
+    }
+    if result.tasks.isEmpty || !isOnlyTooSlow { try end(answers) }
     let unresolved = answers.filter { entry in
       !entry.isResolved && !result.unwritten.contains { $0.change.cluster == entry.name }
     }

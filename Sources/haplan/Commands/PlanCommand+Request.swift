@@ -95,6 +95,10 @@ extension PlanCommand {
     var names = Self.list(value)
     if let count = Int(value), count > 1 { names = Self.defaultZoneNames(count) }
 
+    if GeneratedDesigns.mayBeCounts(Self.list(value)) {
+      Output.notice("\(Words.listed(names)) are zone names; for a number of zones, pass one number")
+    }
+
     // A zone of the input keeps its machines, unless a cluster is redesigned from scratch.
     let isRedesign = request.existing != nil && request.servers == nil && from == nil
     let reusable = request.zones.filter { fewestChanges || (!isRedesign && !$0.machines.isEmpty) }

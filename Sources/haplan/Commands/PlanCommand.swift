@@ -78,8 +78,9 @@ struct PlanCommand: ClusterCommand {
       """)
   var output: PlanFormat?
 
-  @Option(help: "Comma-separated zone names, or the number of zones.")
-  var zones: String?
+  @Option(name: .customLong("zones"), help: "Comma-separated zone names, or the number of zones.")
+  var zoneOptions: [String] = []
+  var zones: String? { zoneOptions.first }
 
   @Option(help: "Zones for etcd members only (tie-breakers), comma-separated.")
   var witness: String?
@@ -172,6 +173,10 @@ struct PlanCommand: ClusterCommand {
 
   func validate() throws {
     guard searchSteps > 0 else { throw ValidationError("--search-steps must be at least 1") }
+    guard zoneOptions.count < 2 else {
+      throw ValidationError(
+        "plan takes --zones once; to compare layouts, run `haplan table --zones 2 --zones 3`")
+    }
     guard from != nil || !fewestChanges else {
       throw ValidationError("--fewest-changes requires --from")
     }

@@ -138,7 +138,7 @@ struct Table: ClusterCommand {
     var request = input.request(live)
     reviewOptions.apply(to: &request)
     if let generated = try generatedDesigns {
-      if generated.zones.isEmpty, reviewOptions.mentionsZones {
+      if generated.zoneLayouts.isEmpty, reviewOptions.mentionsZones {
         Output.notice("these designs have no zones; to spread them over zones, pass --zones a,b,c")
       }
       let designs = try reviewOptions.designs(generated, for: request)

@@ -52,13 +52,29 @@ struct EndpointHolders {
       return !nodeAddresses.contains(candidate.holder.address)
     }
 
-    // Prefer a Service that selects the API servers, and then the file closest to the cluster's own.
+    // Prefer a Service that selects the API servers, then a file about one of the nodes, and then the closest file.
     let clusterPath = files[cluster.anchor.file]?.path ?? ""
-    func rank(_ candidate: Candidate) -> (serviceRank: Int, sharedPathLength: Int) {
-      let sharedPath = PathName.common([clusterPath, candidate.file.path])
-      return (candidate.selectsAPIServers ? 1 : 0, sharedPath.count)
+    let nodeWords = nodeAddresses.union(cluster.controlPlaneNodes.map(\.name))
+    let ranks = matches.map { candidate in
+      let words = (candidate.file.name + " " + candidate.file.text(candidate.file.span)).split {
+        !$0.isLetter && !$0.isNumber && !"-_.".contains($0)
+      }
+      let namesNode =
+        words.contains { nodeWords.contains(String($0)) }
+        || nodeWords.contains(PathName.stem(candidate.file.path))
+      return [
+        candidate.selectsAPIServers ? 1 : 0, namesNode ? 1 : 0,
+        PathName.common([clusterPath, candidate.file.path]).count,
+      ]
     }
-    return matches.max { rank($0) < rank($1) }?.holder
+    let best = zip(matches, ranks).filter { _, rank in
+      !ranks.contains(where: rank.lexicographicallyPrecedes)
+    }.map(\.0)
+
+    // Equally close files with different addresses belong to several clusters.
+    let isAmbiguous =
+      Set(best.map(\.file.id)).count > 1 && Set(best.map(\.holder.address)).count > 1
+    return isAmbiguous ? nil : best.first?.holder
   }
 
   /// Returns whether a cluster has a use for a VIP, but none of its own files configures one.

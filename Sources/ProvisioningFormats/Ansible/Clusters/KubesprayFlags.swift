@@ -68,6 +68,9 @@ extension KubesprayReader {
   /// The list variables that each set one flag.
   private static let listVariables: [(variable: String, component: Component, flag: String)] = [
     ("kube_feature_gates", .apiServer, "feature-gates"),
+    ("kube_feature_gates", .controllerManager, "feature-gates"),
+    ("kube_feature_gates", .scheduler, "feature-gates"),
+    ("kube_api_runtime_config", .apiServer, "runtime-config"),
     ("kube_apiserver_feature_gates", .apiServer, "feature-gates"),
     ("kube_controller_feature_gates", .controllerManager, "feature-gates"),
     ("kube_scheduler_feature_gates", .scheduler, "feature-gates"),

@@ -143,10 +143,28 @@ extension KubesprayReader {
       .uniqued { HostName.addressKey($0.value) }
     if part.endpoint == nil, stated.count == 1 { part.endpoint = stated[0] }
     guard part.endpoint == nil, joined.count == 1 else { return }
-    // RKE2 registers nodes on a port of its own.
-    let port = HostPort.parse(joined[0].value)?.port.flatMap { $0 == 9345 ? nil : $0 }
-    part.endpoint = joined[0].map(HostName.addressKey)
-      .withPort(String(port ?? StandardPort.apiServer))
+    let port = apiPort(besideJoinPort: HostPort.parse(joined[0].value)?.port, access)
+    part.endpoint = joined[0].map(HostName.addressKey).withPort(String(port))
+  }
+
+  /// Returns the API's port at the address that servers join. RKE2 registers them on a port of its own, which a proxy
+  /// may remap like the API's.
+  private func apiPort(besideJoinPort port: Int?, _ access: PlaybookAccess) -> Int {
+    guard let port else { return StandardPort.apiServer }
+
+    let isSupervisor = port == StandardPort.rke2Supervisor
+    let proxies = access.balancers.flatMap(\.config.balancers).filter {
+      $0.listenPorts?.contains(port) == true
+    }
+    let apiPorts = proxies.flatMap(\.listenAddresses).compactMap {
+      $0.value.split(separator: ":").last.flatMap { Int($0) }
+    }
+    if isSupervisor || distribution?.value == .rke2, !apiPorts.contains(port),
+      let remapped = apiPorts.first
+    {
+      return remapped
+    }
+    return isSupervisor ? StandardPort.apiServer : port
   }
 
   /// Adds the flags that the first kubeadm, k3s or RKE2 template sets.
@@ -304,6 +322,7 @@ extension KubesprayReader {
     fact.name = isNode ? "\(fact.kind.rawValue)-\(host.value)" : host.value
     fact.node = isNode ? host : nil
     fact.address = isNode ? nil : addresses(of: host).first
+    fact.domains = domains(ofBalancerOn: host)
     return fact
   }
 }

@@ -110,7 +110,7 @@ struct KubesprayReader {
   }
 
   /// The distribution being installed (k3s, RKE2 or k0s), detected from its role variables.
-  private var distribution: Located<ManagingTool>? {
+  var distribution: Located<ManagingTool>? {
     let signs: [(variable: String, ManagingTool)] = [
       ("rke2_version", .rke2), ("rke2_type", .rke2), ("k3s_version", .k3s),
       ("k3s_release_version", .k3s), ("k0s_version", .k0s),
@@ -142,12 +142,17 @@ struct KubesprayReader {
       var fact = LoadBalancerFact(.other, host.value, at: host.span)
       fact.node = controlPlaneNames.contains(host.value) ? host : nil
       fact.address = addresses(of: host).first
-      let levels = fact.node == nil ? part.nodes.flatMap(\.domains).map(\.level) : []
-      fact.domains = row(of: host, cells: cells(of: host)).domains.filter {
-        levels.contains($0.level)
-      }
+      fact.domains = domains(ofBalancerOn: host)
       return fact
     }
+  }
+
+  /// Returns a dedicated load balancer's failure domains, of the types that the nodes have.
+  func domains(ofBalancerOn host: Located<String>) -> [FailureDomain] {
+    if controlPlaneNames.contains(host.value) { return [] }
+
+    let levels = part.nodes.flatMap(\.domains).map(\.level)
+    return row(of: host, cells: cells(of: host)).domains.filter { levels.contains($0.level) }
   }
 
   /// Returns the hosts of the given groups, skipping placeholders and retired hosts.

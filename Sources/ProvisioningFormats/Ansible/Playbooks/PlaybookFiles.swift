@@ -87,7 +87,10 @@ final class PlaybookFiles {
     let matching = byDirectory.filter { _, files in
       files.contains { !groups.isDisjoint(with: targetedNames(in: $0)) }
     }
-    return matching.keys.sorted()
+    // The roles are beside a `playbooks` directory, not in it.
+    return matching.keys.sorted().map {
+      PathName.base($0) == "playbooks" ? PathName.directory(of: $0) ?? "." : $0
+    }.uniqued
   }
 
   /// Returns the names in the `hosts` patterns of a playbook.

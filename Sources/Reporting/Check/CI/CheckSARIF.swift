@@ -17,6 +17,13 @@ package struct CheckSARIF {
     CheckSARIF(report: report, root: root).document.render()
   }
 
+  private static func message(_ text: String) -> JSONValue { ["text": .text(escaped(text))] }
+
+  /// A single brace starts a placeholder (SARIF 2.1.0, section 3.11.5).
+  private static func escaped(_ text: String) -> String {
+    text.replacing("{", with: "{{").replacing("}", with: "}}")
+  }
+
   private var document: JSONValue {
     [
       "$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0",
@@ -54,10 +61,10 @@ package struct CheckSARIF {
     let grade = about.grades.first
     return [
       "id": .text(about.name),
-      "shortDescription": ["text": .text(about.summary)],
-      "fullDescription": ["text": .text(about.rationale)],
+      "shortDescription": Self.message(about.summary),
+      "fullDescription": Self.message(about.rationale),
       "help": [
-        "text": "\(about.rationale)\n\nHow to fix: \(about.remedy)",
+        "text": .text(Self.escaped("\(about.rationale)\n\nHow to fix: \(about.remedy)")),
         "markdown":
           "\(escaped(about.rationale))\n\n**How to fix:** \(escaped(about.remedy))\n\n\(sources)",
       ],
@@ -73,7 +80,7 @@ package struct CheckSARIF {
       ]
       return [
         "descriptor": ["id": "input-problem"], "level": "error",
-        "message": ["text": .text(problem.problem.message)],
+        "message": Self.message(problem.problem.message),
         "locations": [["physicalLocation": physicalLocation]],
       ]
     }
@@ -112,13 +119,13 @@ package struct CheckSARIF {
     let related = finding.related.enumerated().map { index, related -> JSONValue in
       [
         "id": .integer(index + 1), "physicalLocation": physicalLocation(related.span),
-        "message": ["text": .text(related.message)],
+        "message": Self.message(related.message),
       ]
     }
     let fixes = finding.fixes.filter { !files.publishedEdits(of: $0).isEmpty }.map(fix)
     return [
       "ruleId": .text(finding.rule), "ruleIndex": indices[finding.rule].map(JSONValue.integer),
-      "level": .text(finding.severity.rawValue), "message": ["text": "\(finding.message)\(help)"],
+      "level": .text(finding.severity.rawValue), "message": Self.message(finding.message + help),
       "locations": [
         [
           "physicalLocation": physicalLocation(finding.span),
@@ -149,7 +156,7 @@ package struct CheckSARIF {
         "replacements": .list(replacements),
       ]
     }
-    return ["description": ["text": "\(fix.title)\(safety)"], "artifactChanges": .list(changes)]
+    return ["description": Self.message(fix.title + safety), "artifactChanges": .list(changes)]
   }
 
   // MARK: Locations

@@ -5,10 +5,11 @@ import Syntax
 struct EtcdServersDiffer: Rule {
   static let about = RuleMetadata(
     name: "etcd-servers-differ", category: .etcdEndpoints, grades: [.weakness],
-    summary: "API servers list different etcd members.",
+    summary: "API servers, or the installer's config, list different etcd members.",
     rationale: """
       The lists usually diverge when a member is replaced. An API server that lists fewer live \
-      members tolerates fewer etcd failures than the others.
+      members tolerates fewer etcd failures than the others. If only the manifests were edited, the \
+      next upgrade restores the installer's list.
       """,
     remedy: "List every voting member in --etcd-servers on every API server.",
     sources: ["kubespray docs/operations/nodes.md: manifests are edited by hand after a change"],
@@ -32,8 +33,48 @@ struct EtcdServersDiffer: Rule {
       ] + etcd)
   }
 
-  /// Reports the first API server whose --etcd-servers has other members than the first list.
   func violations(in view: ClusterView) -> [Violation] {
+    differingServers(in: view) + [staleInstallerList(in: view)].compactMap(\.self)
+  }
+
+  /// Reports an installer's list that differs from the known members, or conflicts with an API server's own list.
+  private func staleInstallerList(in view: ClusterView) -> Violation? {
+    let cluster = view.cluster
+    guard let list = cluster.stated.installerEtcdList, let span = list.span,
+      !list.hasUnresolvedHost,
+      let server = view.serversWithStatedLists.first(where: { $0.servers.source != .list })
+    else { return nil }
+
+    // Unless a file states the members, they come from the fullest list, so a stray endpoint shows a conflict.
+    let strays = list.endpoints.filter { $0.member == nil && $0.url?.isLoopback == false }
+    let statedAt: Span? = if case .stated(let span) = cluster.etcd.membership { span } else { nil }
+    let missing = cluster.etcd.members.indices.filter {
+      cluster.etcd.members[$0].isPresentVoter && !list.members.contains($0)
+    }
+    guard !strays.isEmpty || statedAt != nil && !missing.isEmpty, cluster.membersHaveAddresses
+    else { return nil }
+
+    let tool = cluster.installer?.name ?? "the installer"
+    let fault =
+      strays.isEmpty
+      ? "lack \(Words.few(missing.map { cluster.etcd.members[$0].name }))"
+      : "include \(Words.few(strays.compactMap(\.url?.host))), which "
+        + (statedAt == nil ? "\(server.name) does not list" : "etcd does not have")
+    var violation = Violation("the etcd endpoints of \(tool) \(fault)", at: span)
+    violation.notes = [
+      "at the next upgrade, \(tool) replaces --etcd-servers with this list from \(view.file(span.file)?.name ?? "its config")"
+    ]
+    violation.related = [
+      (server.servers.span, "list on \(server.name)"), (statedAt, "etcd members defined here"),
+    ]
+    .compactMap { span, label in span.map { .init(label, at: $0) } }.uniqued(by: \.span)
+    violation.help = "list the current members in both places; `etcdctl member list` shows them"
+    violation.isUnconfirmed = !list.strayNames.isEmpty
+    return violation
+  }
+
+  /// Reports the first API server whose --etcd-servers has other members than the first list.
+  private func differingServers(in view: ClusterView) -> [Violation] {
     let servers = view.serversWithStatedLists.filter { hasComparableList($0, view) }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
 

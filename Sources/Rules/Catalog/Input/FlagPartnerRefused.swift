@@ -7,7 +7,8 @@ struct FlagPartnerRefused: Rule {
     summary: "A flag is missing a flag that it requires, or conflicts with another flag.",
     rationale: """
       Some flags must be set together, and others are mutually exclusive. Control-plane components \
-      validate these combinations at startup and exit if one is invalid.
+      validate these combinations at startup and exit if one is invalid. Coordinated leader election \
+      needs its feature gate and its API on the API servers, or no leader is elected.
       """,
     remedy: "Add the missing flag, or remove one of the two conflicting flags.",
     sources: [
@@ -47,6 +48,9 @@ struct FlagPartnerRefused: Rule {
       .bad(
         ExampleText.unit("/usr/bin/etcd", "--name=e1", "--peer-key-file=⟦/etc/etcd/peer.key⟧"),
         file: "etcd.service"),
+      .bad(
+        ExampleText.apiServer(version: "v1.34.3", "feature-gates: ⟦CoordinatedLeaderElection=true⟧")
+      ),
       .bad(kubeadmEtcd("v1.34.3", "⟦experimental-initial-corrupt-check⟧"), file: "kubeadm.yaml"),
       .good(kubeadmEtcd("v1.33.4", "experimental-initial-corrupt-check"), file: "kubeadm.yaml"),
       .good(
@@ -138,7 +142,7 @@ struct FlagPartnerRefused: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations.filter { $0.hasKnownFlags && $0.incompletenessReason == nil }
-      .flatMap { Self.faults(of: $0, view) }
+      .flatMap { Self.faults(of: $0, view) } + CoordinationFaults(view: view).violations
   }
 
   private static func fault(

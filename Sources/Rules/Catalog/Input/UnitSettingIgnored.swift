@@ -10,7 +10,8 @@ struct UnitSettingIgnored: Rule {
   static let about = RuleMetadata(
     name: "unit-setting-ignored", category: .input,
     grades: [.alwaysWarning, lostEnvironmentGrade, upgradeGrade],
-    summary: "systemd, keepalived, HAProxy or kOps ignores or rejects a line of its config.",
+    summary:
+      "systemd, keepalived, HAProxy, kube-vip or kOps ignores or rejects a line of its config.",
     rationale: """
       systemd logs an unknown setting to the journal and continues without it. The component runs, \
       so it is easy to miss that it will not restart after a crash, will not start after a reboot, \

@@ -74,6 +74,12 @@ struct LBBackendMissing: Rule {
         return nil
       }
       let mistypedBackends = mistypedBackends(backends, missing, cluster)
+      if mistypedBackends.isEmpty,
+        let conflict = conflict(of: balancer, at: list, lacking: missing, cluster)
+      {
+        return conflict
+      }
+
       var violation = violation(balancer, backends, list, missing, mistypedBackends, cluster)
       violation.fix = fix(index, backends, missing, mistypedBackends, view)
       if violation.fix == nil, mistypedBackends.count == missing.count,
@@ -99,6 +105,27 @@ struct LBBackendMissing: Rule {
       }
       return violation
     }
+  }
+
+  /// Reports a list with unknown backends, if the missing ones are known only from another load balancer's list.
+  /// Either list may be the current one, so there is no fix.
+  private func conflict(
+    of balancer: LoadBalancer, at list: Span, lacking missing: [Int], _ cluster: Cluster
+  ) -> Violation? {
+    let strays = balancer.listedBackends.filter { $0.isStray && $0.isAddress }
+    let nodes = missing.compactMap { cluster.apiServers[$0].node }.map { cluster.nodes[$0] }
+    let peer = cluster.balancers.first { peer in
+      nodes.allSatisfy { node in peer.listedBackends.contains { $0.text.span == node.span } }
+    }
+    guard !strays.isEmpty, !nodes.isEmpty, let peer else { return nil }
+
+    var violation = Violation(
+      "\(balancer.name) and \(peer.name) route to different API servers", at: list)
+    violation.label = "only \(balancer.name) lists \(Words.few(strays.map(\.fact.host)))"
+    violation.related = nodes.map { .init("only \(peer.name) lists this one", at: $0.span) }
+    violation.help = "list the current control-plane nodes on both; `kubectl get nodes` shows them"
+    violation.subject = balancer.name
+    return violation
   }
 
   private func violation(

@@ -272,7 +272,7 @@ struct LBOutOfReach: Rule {
       let wanted = HostPort.parse((cluster.stated.endpointAddress ?? endpoint).value).flatMap({
         IPAddress.parse($0.host)
       }),
-      cluster.balancers.allSatisfy(\.kind.isSelfHosted)
+      cluster.balancers.allSatisfy({ $0.kind.isSelfHosted || $0.kind == .nodeLocal })
     else { return [] }
     func address(_ text: Located<String>?) -> IPAddress? {
       text.flatMap { IPAddress.parse($0.value) }
