@@ -3,15 +3,24 @@ internal import Syntax
 
 /// The queries with which `what-if` finds the worst instances of some kinds of failure.
 extension Assessment {
-  /// Returns a smallest set within some limits that takes the control plane down after `failed`; empty if none does.
+  /// Returns a smallest set within some limits that takes the control plane down after `failed`, or else one that
+  /// takes all known load balancers. It is empty if there is neither.
   package func outage(within limits: [Requirements.Failures], besides failed: [Element])
     -> [Element]
   {
     let rest = failed.isEmpty ? self : Assessment(cluster, without: gone.union(failed))
-    guard case .fails(let witness) = rest.survives(limits, service: .controlPlane) else {
-      return []
+    if case .fails(let witness) = rest.survives(limits, service: .controlPlane) { return witness }
+
+    // Without its known load balancers, the control plane is up only if there is another one.
+    let names = Set(entryPoint.balancers.flatMap { [$0.name, $0.machineName] })
+    let lost = limits.firstResult { limit -> [Element]? in
+      let hosts = elements(of: limit.failureClass).filter {
+        names.contains($0.name) && !failed.contains($0)
+      }
+      return hosts.count <= limit.count && afterFailing(failed + hosts)[.controlPlane] != .works
+        ? hosts : nil
     }
-    return witness
+    return lost ?? []
   }
 
   /// Returns one of the elements for each combination of roles that their machines have.

@@ -82,7 +82,10 @@ extension NextStep {
     let mayLackBalancers = mayLackMachines && finding.category == .loadBalancer
 
     var settings: [Setting] = []
-    if isAboutNodes || mayLackNodes { settings.append(NextSteps.confirmationOfNodes(in: cluster)) }
+    let areNodesDeclared = cluster.stated.declaration?.confirmsCount == true
+    if isAboutNodes || mayLackNodes, !areNodesDeclared {
+      settings.append(NextSteps.confirmationOfNodes(in: cluster))
+    }
     if mayLackBalancers { settings.append(BalancerSuggestion(cluster: cluster).settingAsFound) }
 
     if let entry, !settings.isEmpty {

@@ -99,7 +99,7 @@ package struct FleetSummary {
     /// The choices of columns before the verdict, widest first.
     static let layouts = [
       [name, path, profile] + figures + [requirements], [name, profile] + figures + [requirements],
-      [name] + figures + [requirements], [name] + figures, [name],
+      [name] + figures + [requirements], [name] + figures,
     ]
   }
 
@@ -122,10 +122,10 @@ package struct FleetSummary {
   }
 
   /// The narrowest last column that is still easy to read.
-  private static let minVerdictWidth = 34
+  private static let minVerdictWidth = 24
 
-  /// Returns aligned columns. If they are too wide, the path, the profile, the requirements and then the figures are
-  /// omitted, and the last column wraps.
+  /// Returns aligned columns. If they are too wide, the path, the profile and then the requirements are omitted, and the
+  /// last column wraps.
   package func text(on terminal: Terminal) -> [UInt8] {
     let grid = [Self.header.map { $0.uppercased() }] + rows.map { $0.cells.map(terminal.shown) }
     let widths = Self.header.indices.map { column in
@@ -135,14 +135,19 @@ package struct FleetSummary {
     // The mark takes two characters, and so does the gap after each column.
     func width(of columns: [Int]) -> Int { columns.map { widths[$0] + 2 }.reduce(2, +) }
     let verdictWidth = min(widths[Column.verdict], Self.minVerdictWidth)
-    let columns = Column.layouts.first { width(of: $0) + verdictWidth <= terminal.width }
+    // Only the path tells clusters with the same name apart.
+    let needsPath = Set(grid.map { $0[Column.name] }).count < grid.count
+    let layouts = Column.layouts.map { needsPath ? ([Column.name, Column.path] + $0).uniqued : $0 }
+    let columns = layouts.first { width(of: $0) + verdictWidth <= terminal.width }
 
     func lines(_ cells: [String], mark: String, _ role: Theme.Role?) -> [String] {
       let verdict = cells[Column.verdict]
       // Not even the narrowest layout fits, so write a paragraph instead of columns.
       guard let columns else {
-        return terminal.paragraph(
-          "\(cells[Column.name]): \(verdict)", first: mark, rest: "    ", role)
+        let name = cells[Column.name] + (needsPath ? " (\(cells[Column.path]))" : "")
+        let figures = Column.figures.map { cells[$0] }.joined(separator: " / ")
+        return terminal.paragraph("\(name): \(verdict)", first: mark, rest: "    ", role)
+          + terminal.paragraph(figures, first: "    ", rest: "    ", role)
       }
 
       let leadingCells = columns.map { Terminal.padded(cells[$0], widths[$0] + 2) }.joined()

@@ -19,6 +19,20 @@ import Testing
     #expect(result.stdout.contains(isUp ? /control plane +up/ : /control plane +down/), "\(result)")
   }
 
+  @Test func `the known load balancers are the worst pair`() throws {
+    let proxy =
+      "listen api\n  mode tcp\n  bind *:6443\n"
+      + (1...3).map { "  server n\($0) 10.5.0.\($0):6443 check\n" }.joined()
+    let members = (1...5).map { "https://10.4.0.\($0):2379" }.joined(separator: ", ")
+    let directory = try TemporaryDirectory(files: [
+      "lb1/haproxy.cfg": proxy, "lb2/haproxy.cfg": proxy,
+      "kubeadm.yaml":
+        "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: api.mill.test\netcd: {external: {endpoints: [\(members)]}}\n",
+    ])
+    let text = try directory.haplan("what-if . --fail machine,machine").stdout
+    #expect(text.contains("without machine lb1 and machine lb2"), "\(text)")
+  }
+
   @Test func `the order of failures makes no difference`() throws {
     let spec =
       "{controlPlane: {zones: {a: 2, b: 2, c: 1}}, etcd: stacked, loadBalancers: [{name: front, kind: cloud}]}"
