@@ -51,10 +51,7 @@ package enum FixedFiles {
       let bytes = try? System.read(path, limit: SyntaxLimits.fileBytes)
     else { return nil }
 
-    // UTF-16 and UTF-32 start with a byte order mark, or pad an ASCII character with zeros.
-    let hasWideByteOrderMark = bytes.first == 0xFE || bytes.first == 0xFF
-    guard hasWideByteOrderMark || bytes.prefix(4).contains(0) else { return nil }
-    return "the file is not UTF-8; convert it first"
+    return TextEncoding.hasByteOrderMark(bytes) ? "the file is not UTF-8; convert it first" : nil
   }
 
   /// Returns whether a file is in a static pod directory. The path must be absolute, with symlinks

@@ -121,7 +121,7 @@ package struct ConfigurationFinder {
       let bytes =
         try tree.read(path, limit: Self.maxBytes)
       let file = SourceFile(
-        id: FileID(0), path: displayPath, bytes: TextEncoding.utf8(bytes) ?? bytes)
+        id: FileID(0), path: displayPath, bytes: TextEncoding.utf8(bytes))
       let (configuration, problems) = ConfigurationReader.read(file, directory: directory)
       if !problems.isEmpty { faults.append(Fault(file: file, problems: problems)) }
       return configuration

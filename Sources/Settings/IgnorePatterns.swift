@@ -1,5 +1,13 @@
 internal import Syntax
 
+#if canImport(Glibc)
+  private import Glibc
+#elseif canImport(Musl)
+  private import Musl
+#else
+  private import Darwin
+#endif
+
 /// The patterns of one .gitignore file, as specified in gitignore(5). Later lines take precedence.
 package struct IgnorePatterns: Sendable {
   private struct Pattern: Sendable {
@@ -26,6 +34,7 @@ package struct IgnorePatterns: Sendable {
 
   /// Parses the contents of a .gitignore file.
   package init(text: [UInt8]) {
+    let text = Array(text.trimmingPrefix("\u{FEFF}".utf8))
     let patterns = text.lines().compactMap { Self.parse(text[$0]) }
     self.patterns = patterns
     indicesByName = Dictionary(grouping: patterns.indices) { patterns[$0].literalName }
@@ -85,61 +94,8 @@ package struct IgnorePatterns: Sendable {
     return matches(pattern.dropFirst(), parts.dropFirst())
   }
 
-  /// Matches `*`, `?`, `[a-z]` and `\x` within one path segment. Backtracking only to the last star
-  /// keeps this linear in practice.
+  /// Matches a pattern within one path segment.
   private static func matchesGlob(_ glob: ArraySlice<UInt8>, _ text: ArraySlice<UInt8>) -> Bool {
-    var pattern = glob.startIndex
-    var index = text.startIndex
-    var star: (pattern: Int, text: Int)?
-    while index < text.endIndex {
-      if pattern < glob.endIndex, glob[pattern] == UInt8(ascii: "*") {
-        star = (pattern, index)
-        pattern += 1
-      } else if let next = matchOne(glob, pattern, text[index]) {
-        pattern = next
-        index += 1
-      } else if let last = star {
-        star = (last.pattern, last.text + 1)
-        pattern = last.pattern + 1
-        index = last.text + 1
-      } else {
-        return false
-      }
-    }
-    return glob[pattern...].allSatisfy { $0 == UInt8(ascii: "*") }
-  }
-
-  /// Returns the index after the glob element at `index`, or `nil` if it does not match `byte`.
-  private static func matchOne(_ glob: ArraySlice<UInt8>, _ index: Int, _ byte: UInt8) -> Int? {
-    guard index < glob.endIndex else { return nil }
-    switch glob[index] {
-    case UInt8(ascii: "?"): return index + 1
-    case UInt8(ascii: "\\") where index + 1 < glob.endIndex:
-      return glob[index + 1] == byte ? index + 2 : nil
-    case UInt8(ascii: "["):
-      guard let end = glob[(index + 1)...].dropFirst().firstIndex(of: UInt8(ascii: "]")) else {
-        return byte == UInt8(ascii: "[") ? index + 1 : nil
-      }
-      return matchesClass(glob[(index + 1)..<end], byte) ? end + 1 : nil
-    default: return glob[index] == byte ? index + 1 : nil
-    }
-  }
-
-  private static func matchesClass(_ members: ArraySlice<UInt8>, _ byte: UInt8) -> Bool {
-    var members = members
-    let isNegated = members.first == UInt8(ascii: "!") || members.first == UInt8(ascii: "^")
-    if isNegated { members = members.dropFirst() }
-    var isFound = false
-    var index = members.startIndex
-    while index < members.endIndex {
-      if index + 2 < members.endIndex, members[index + 1] == UInt8(ascii: "-") {
-        if members[index] <= byte, byte <= members[index + 2] { isFound = true }
-        index += 3
-      } else {
-        if members[index] == byte { isFound = true }
-        index += 1
-      }
-    }
-    return isFound != isNegated
+    fnmatch(String(decoding: glob, as: UTF8.self), String(decoding: text, as: UTF8.self), 0) == 0
   }
 }

@@ -1,4 +1,4 @@
-internal import CSystem
+internal import CLinuxCalls
 internal import Syntax
 
 #if canImport(Glibc)

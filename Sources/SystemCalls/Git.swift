@@ -11,6 +11,7 @@ extension System {
   {
     let prefix = directory == "." ? [] : ["env"] + repositoryVariables.flatMap { ["-u", $0] }
     return try run(
-      prefix + ["git", "-c", "core.fsmonitor=false", "-C", directory] + words, input: input)
+      [prefix + ["git", "-c", "core.fsmonitor=false", "-C", directory] + words], input: input)[0]
+      .get()
   }
 }

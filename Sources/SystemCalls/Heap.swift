@@ -1,5 +1,5 @@
 #if canImport(Glibc)
-  internal import CSystem
+  internal import CLinuxCalls
 #endif
 
 extension System {

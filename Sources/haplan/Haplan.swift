@@ -103,8 +103,6 @@ struct Haplan: ParsableCommand {
     System.ignoreBrokenPipes()
     System.growHeapInLargeSteps()
     do {
-      let words = Array(CommandLine.arguments.dropFirst())
-      if !Plugin.isActive, let request = CheckFastPath.check(words) { try request.run() }
       var command = try parseAsRoot(arguments)
       for flags in (command as? any ClusterCommand)?.ignoredFlags ?? [] {
         Output.notice(flags.warning)

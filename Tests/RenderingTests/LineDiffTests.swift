@@ -30,6 +30,14 @@ struct LineDiffTests {
     }
   }
 
+  @Test func `a reversed file is one change`() {
+    let lines = Array(0..<20_000)
+    #expect(
+      LineDiff.changes(from: lines, to: lines.reversed()) == [
+        .init(old: lines.indices, new: lines.indices)
+      ])
+  }
+
   private static func common(_ old: [Int], _ new: [Int]) -> Int {
     var row = [Int](repeating: 0, count: new.count + 1)
     for left in old {

@@ -1,4 +1,4 @@
-import CSystem
+import CLinuxCalls
 import Foundation
 import SystemCalls
 import TestSupport

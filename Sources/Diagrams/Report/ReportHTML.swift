@@ -10,7 +10,8 @@ internal import Syntax
 package enum ReportHTML {
   /// The script that lets a reader fail machines on the page.
   private static let explorer = HTMLPage.Script(
-    code: PackageResources.explorer_js, style: PackageResources.explorer_css)
+    code: PackageResources.explorer_js, hash: "Gt5vfXR0ay0v5guYppMUqtmxZbD3ieexWSyMzVHPIJs=",
+    style: PackageResources.explorer_css)
 
   /// Returns the page as UTF-8. `arguments` are the inputs as `what-if` takes them; without them, the
   /// page has no script.

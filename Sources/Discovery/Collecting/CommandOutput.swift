@@ -15,8 +15,8 @@ struct CommandOutput {
   /// Runs the commands in parallel.
   static func run(_ commands: [String], seconds: Int) -> [CommandOutput] {
     let results = System.run(
-      bounded: commands.map { ["/bin/sh", "-c", $0] }, seconds: seconds,
-      maxBytes: SyntaxLimits.fileBytes)
+      commands.map { ["/bin/sh", "-c", $0] }, seconds: seconds,
+      maxBytes: SyntaxLimits.fileBytes, inOwnGroups: true)
     let programs = commands.map(program)
     return results.enumerated().map { index, result in
       let number = programs[...index].count { $0 == programs[index] }

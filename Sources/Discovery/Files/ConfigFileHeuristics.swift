@@ -48,7 +48,7 @@ package enum ConfigFileHeuristics {
       }
     }
     let isEncrypted = Encryption.header(in: bytes) != nil
-    guard isBinary && TextEncoding.utf8(bytes) == nil || isEncrypted, isName(name),
+    guard isBinary || isEncrypted, isName(name),
       !path.split(separator: "/").contains(where: { ["group_vars", "host_vars"].contains($0) })
     else { return nil }
     return isEncrypted ? "is encrypted and must be decrypted first" : "is a binary file"

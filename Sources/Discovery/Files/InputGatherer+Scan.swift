@@ -195,7 +195,7 @@ extension InputGatherer {
       let bytes = try? tree.read(path, limit: 1 << 22)
     else { return false }
     return ServerTableFormat.isSpreadsheet(
-      SourceFile(id: FileID(0), path: path, bytes: TextEncoding.text(of: bytes, at: path)))
+      SourceFile(id: FileID(0), path: path, bytes: TextEncoding.utf8(bytes)))
   }
 
   private mutating func visit(
@@ -208,15 +208,13 @@ extension InputGatherer {
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {
       let text = try InputText.read(path, in: tree)
-      let bytes = text.bytes
+      let bytes = TextEncoding.utf8(text.bytes)
       let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
       if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
         list.unreadableInScan.append((path, reason))
       }
       let isCode = name != "Vagrantfile" && SourceCodeDetector.isSourceCode(name, bytes)
-      if isBinary ? TextEncoding.utf8(bytes) == nil : isCode {
-        return
-      }
+      if isBinary || isCode { return }
       if bytes.count > ScriptLimit.maxWords,
         ScriptLimit.isExceeded(
           by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))

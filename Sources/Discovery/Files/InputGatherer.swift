@@ -150,7 +150,7 @@ package struct InputGatherer {
     guard seen.insert(path).inserted else { return }
     found.append(
       Found(
-        path: path, origin: origin, bytes: TextEncoding.text(of: text.bytes, at: path),
+        path: path, origin: origin, bytes: TextEncoding.utf8(text.bytes),
         sourceMap: text.sourceMap, copy: copy, isLink: isLink, freshness: freshness))
   }
 

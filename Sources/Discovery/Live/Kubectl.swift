@@ -35,7 +35,7 @@ struct Kubectl {
 
   private func configuration(_ arguments: [String]) -> String {
     let results = options.host.run([prefix + ["config"] + arguments], timeout(options.seconds))
-    guard case .ended(let result)? = results.first, result.status == 0 else { return "" }
+    guard case .success(let result)? = results.first, result.status == 0 else { return "" }
     return String(decoding: result.output, as: UTF8.self).filter { !$0.isWhitespace }
   }
 
@@ -62,30 +62,31 @@ struct Kubectl {
   }
 
   private func response(
-    _ result: System.TimedResult, to request: LiveRequest, seconds: Int, isAtDeadline: Bool
+    _ result: Result<System.ProcessResult, System.Failure>, to request: LiveRequest, seconds: Int,
+    isAtDeadline: Bool
   )
     -> Response
   {
     func failure(_ message: String) -> Response { .failure(System.Failure(message: message)) }
     switch result {
-    case .ended(let result) where result.status == 0:
+    case .success(let result) where result.status == 0:
       return request.objects(in: result.output).map { .success($0) }
         ?? failure("kubectl's output is truncated")
-    case .ended(let result):
+    case .success(let result):
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
       let error = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
       let advice = KnownError.first(in: String(error)).map {
         " (\($0.meaning); \($0.next(hasHosts: options.hasHosts)))"
       }
       return failure("kubectl: \(error)\(advice ?? "")")
-    case .timedOut where isAtDeadline:
+    case .failure(let error) where error.isTimeout && isAtDeadline:
       return failure("kubectl timed out after \(seconds) s, at the end of --wait")
-    case .timedOut:
+    case .failure(let error) where error.isTimeout:
       return failure(
         "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first"
           + (options.hasHosts ? ")" : "; if the API is down, pass --ssh)")
       )
-    case .failed:
+    case .failure:
       let message = "kubectl was not found on the PATH; haplan needs it to query a running cluster"
       return .failure(System.Failure(message: message, isProgramMissing: true))
     }

@@ -3,7 +3,10 @@ package import SystemCalls
 /// The operating system as a query of a running cluster uses it. A simulation replaces it.
 package struct LiveHost: Sendable {
   /// Runs the commands in parallel, each for at most this many seconds.
-  package var run: @Sendable (_ commands: [[String]], _ seconds: Int) -> [System.TimedResult]
+  package var run:
+    @Sendable (_ commands: [[String]], _ seconds: Int) -> [Result<
+      System.ProcessResult, System.Failure
+    >]
   /// Runs ssh commands in parallel with a script as their input. `progress` receives those still running.
   package var runScript:
     @Sendable (
@@ -15,8 +18,10 @@ package struct LiveHost: Sendable {
 
   /// Real processes and real time.
   package static let system = LiveHost(
-    run: { System.run(sideBySide: $0, seconds: $1) },
-    runScript: { System.run(bounded: $0, input: $1, seconds: $2, maxBytes: 8 << 20, progress: $3) },
+    run: { System.run($0, seconds: $1) },
+    runScript: {
+      System.run($0, input: $1, seconds: $2, maxBytes: 8 << 20, inOwnGroups: true, progress: $3)
+    },
     milliseconds: { System.milliseconds },
     sleep: { System.sleep(milliseconds: $0) })
 }

@@ -76,7 +76,11 @@ final class ExaminedFile {
     // A documentation page may quote the `# replace:` comments of haplan without meaning them.
     if !input.isPage { result.markGeneratedPlaceholders(in: file) }
     // A wrong encoding probably causes the other problems, so it is the only one to report.
-    if let problem = relevantEncodingProblem(given: result) { result.problems = [problem] }
+    if let problem = relevantEncodingProblem(given: result) {
+      result.problems = [problem]
+      // A garbled name could pass for another machine or zone.
+      if FileReading.encodingProblem(in: input.file) != nil { result.parts = [] }
+    }
 
     // Like a template, an encrypted file needs another step before any component can read it.
     let encryptedSpan = encryptedLocation(result)
@@ -108,8 +112,8 @@ final class ExaminedFile {
     return Self.readPage(input, addingTo: result, isFallback: isFallback)
   }
 
-  /// Returns the problem with the file's encoding, if invalid UTF-8 would keep a component from
-  /// reading the file or may explain the problems in `result`.
+  /// Returns the problem with the file's encoding, if it affects a name or a value, would keep a component
+  /// from reading the file, or may explain the problems in `result`.
   private func relevantEncodingProblem(given result: ReadResult) -> InputProblem? {
     let hasProblems = !result.problems.isEmpty
     guard result.isRecognized || hasProblems, let problem = FileReading.encodingProblem(in: file)
@@ -118,7 +122,10 @@ final class ExaminedFile {
 
     // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
     let isYAMLOrJSONConfig = input.outline.hasObjects && Formats.isCertain(input)
-    return isYAMLOrJSONConfig ? problem : nil
+    if isYAMLOrJSONConfig { return problem }
+
+    // Most of a page or a script is prose, which no result depends on.
+    return input.isPage || input.looksLikeScript ? nil : FileReading.encodingProblem(in: input.file)
   }
 
   /// Returns `result` with the facts of a documentation page. If the page is only a fallback, the

@@ -162,7 +162,7 @@ final class FileCache: @unchecked Sendable {
     // Reading a named pipe can block forever, and a device may never end.
     if tree.kind(of: path) == .other { throw System.Failure(message: "is not a regular file") }
     let bytes = try tree.read(path, limit: SyntaxLimits.fileBytes)
-    return TextEncoding.utf8(bytes) ?? bytes
+    return TextEncoding.utf8(bytes)
   }
 
   /// Adds a file with the next ID. This method does not take the lock: while inputs are being read in

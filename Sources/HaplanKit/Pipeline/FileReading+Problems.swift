@@ -27,7 +27,7 @@ extension FileReading {
       } else if TextEncoding.hasByteOrderMark(file.bytes) {
         "is not valid UTF-16: save it as UTF-8"
       } else {
-        "is binary"
+        "is binary, or UTF-16 without a byte order mark: save it as UTF-8"
       }
     return InputProblem("the file \(fault)", Span(file.id, offset, offset + 1))
   }
@@ -37,12 +37,23 @@ extension FileReading {
     byte == 0x20 || (0x09...0x0D).contains(byte)
   }
 
-  /// Returns a problem for the first byte that is not valid UTF-8.
+  /// Returns a problem for the first byte that is not valid UTF-8, or for lines that end in CR alone.
   static func encodingProblem(in file: SourceFile) -> InputProblem? {
+    let remedy =
+      [".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
+      ? "save as CSV UTF-8" : "save it as UTF-8"
+    if ByteSearch.firstIndex(of: 0x0A, in: file.bytes) == nil,
+      let end = ByteSearch.firstIndex(of: 0x0D, in: file.bytes)
+    {
+      return InputProblem(
+        "the lines end in CR alone; \(remedy), with LF or CRLF line endings", Span(file.id, 0, end))
+    }
+
     guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
     let byte = String(file.bytes[offset], radix: 16, uppercase: true)
     return InputProblem(
-      "the file is not UTF-8: invalid byte 0x\(byte)", Span(file.id, offset, offset + 1))
+      "the file is not UTF-8 (invalid byte 0x\(byte)); \(remedy)", Span(file.id, offset, offset + 1)
+    )
   }
 
   /// Returns the offset of the first byte that is not valid UTF-8, or `nil` if there is none.

@@ -6,17 +6,20 @@ package enum HTMLPage {
   /// The code that makes a page interactive, and the style of its controls.
   package struct Script: Sendable {
     let code: [UInt8]
+    /// The SHA-256 hash of `code` in Base64, by which the page's policy allows it.
+    let hash: String
     let style: [UInt8]
 
-    package init(code: [UInt8], style: [UInt8]) {
+    package init(code: [UInt8], hash: String, style: [UInt8]) {
       self.code = code
+      self.hash = hash
       self.style = style
     }
   }
 
   /// Returns a complete document with this title and body markup. Its policy lets only `script` run.
   package static func page(title: String, body: String, script: Script? = nil) -> [UInt8] {
-    let allowed = script.map { "; script-src 'sha256-\(SHA256.base64(of: $0.code))'" } ?? ""
+    let allowed = script.map { "; script-src 'sha256-\($0.hash)'" } ?? ""
     let extra = script.map { String(decoding: $0.style, as: UTF8.self) } ?? ""
     let code = script.map { "\n<script>\(String(decoding: $0.code, as: UTF8.self))</script>" } ?? ""
     let document = """

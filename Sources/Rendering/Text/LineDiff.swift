@@ -1,5 +1,5 @@
-/// Computes a shortest line diff with Myers' O(ND) algorithm. If D exceeds a limit, everything from
-/// the first difference to the last becomes one change.
+/// Computes a shortest line diff. If the files differ too much, everything from the first difference to the last
+/// becomes one change.
 package enum LineDiff {
   /// A range of old lines and the range of new lines that replaces it.
   package struct Change: Hashable {
@@ -7,90 +7,41 @@ package enum LineDiff {
     package var new: Range<Int>
   }
 
-  /// The limit on the edit distance D.
-  static let maxEditDistance = 800
+  /// The number of added or removed lines that a diff always has time for. The work grows with its square.
+  private static let maxEdits = 2000
 
   /// Returns the changes that turn `old` into `new`, in order.
   package static func changes<Line: Equatable>(from old: [Line], to new: [Line]) -> [Change] {
-    let commonPrefixCount = zip(old, new).prefix { $0 == $1 }.count
-    let most = min(old.count, new.count) - commonPrefixCount
-    let tail = zip(old.reversed(), new.reversed()).prefix(most).prefix { $0 == $1 }.count
-    let (left, right) = (
-      old[commonPrefixCount..<(old.count - tail)], new[commonPrefixCount..<(new.count - tail)]
-    )
-    if left.isEmpty && right.isEmpty { return [] }
-    guard !left.isEmpty, !right.isEmpty,
-      let matchingLines = matchingLines(Array(left), Array(right))
-    else {
-      return [Change(old: left.indices, new: right.indices)]
-    }
-    return joined(matchingLines, commonPrefixCount: commonPrefixCount)
-  }
+    let head = zip(old, new).prefix { $0 == $1 }.count
+    let tail = zip(old[head...].reversed(), new[head...].reversed()).prefix { $0 == $1 }.count
+    let whole = Change(old: head..<(old.count - tail), new: head..<(new.count - tail))
+    guard abs(old.count - new.count) <= maxEdits else { return [whole] }
 
-  /// Returns the index pairs of matching lines and of the end, or `nil` if D exceeds the limit.
-  private static func matchingLines<Line: Equatable>(_ old: [Line], _ new: [Line]) -> [(Int, Int)]?
-  {
-    let bound = min(old.count + new.count, maxEditDistance)
-    var furthest = [Int](repeating: 0, count: 2 * bound + 2)
-    var trace: [[Int]] = []
-    for depth in 0...bound {
-      trace.append(furthest)
-      for diagonal in stride(from: -depth, through: depth, by: 2) {
-        let isDown =
-          diagonal == -depth
-          || (diagonal != depth && furthest[bound + diagonal - 1] < furthest[bound + diagonal + 1])
-        var x = isDown ? furthest[bound + diagonal + 1] : furthest[bound + diagonal - 1] + 1
-        var y = x - diagonal
-        while x < old.count, y < new.count, old[x] == new[y] {
-          x += 1
-          y += 1
-        }
-        furthest[bound + diagonal] = x
-        if x >= old.count, y >= new.count {
-          return backtrack(trace, bound, end: (old.count, new.count))
-        }
+    // Once all lines count as equal, the search ends at once.
+    var comparisons = maxEdits * maxEdits + 100 * (old.count + new.count)
+    let difference = Array(new[whole.new]).difference(from: Array(old[whole.old])) { left, right in
+      comparisons -= 1
+      return comparisons < 0 || left == right
+    }
+    guard comparisons >= 0 else { return [whole] }
+
+    var (removed, inserted) = (Set<Int>(), Set<Int>())
+    for edit in difference {
+      switch edit {
+      case .remove(let offset, _, _): removed.insert(head + offset)
+      case .insert(let offset, _, _): inserted.insert(head + offset)
       }
     }
-    return nil
-  }
 
-  /// Backtracks through the trace and returns the index pairs of matching lines.
-  private static func backtrack(
-    _ trace: [[Int]], _ bound: Int, end: (Int, Int)
-  ) -> [(Int, Int)] {
-    var (x, y) = end
-    var pairs = [end]
-    for depth in trace.indices.reversed() {
-      let furthest = trace[depth]
-      let diagonal = x - y
-      let isDown =
-        diagonal == -depth
-        || (diagonal != depth && furthest[bound + diagonal - 1] < furthest[bound + diagonal + 1])
-      let previous = isDown ? diagonal + 1 : diagonal - 1
-      let startX = depth == 0 ? 0 : furthest[bound + previous]
-      let startY = depth == 0 ? 0 : startX - previous
-      while x > startX, y > startY {
-        x -= 1
-        y -= 1
-        pairs.append((x, y))
-      }
-      (x, y) = (startX, startY)
-    }
-    return pairs.reversed()
-  }
-
-  /// Returns the changes between the matching lines.
-  private static func joined(_ pairs: [(Int, Int)], commonPrefixCount: Int) -> [Change] {
     var changes: [Change] = []
-    var (x, y) = (0, 0)
-    for (nextX, nextY) in pairs {
-      if nextX > x || nextY > y {
-        changes.append(
-          Change(
-            old: (commonPrefixCount + x)..<(commonPrefixCount + nextX),
-            new: (commonPrefixCount + y)..<(commonPrefixCount + nextY)))
+    var (oldLine, newLine) = (head, head)
+    while oldLine < whole.old.upperBound || newLine < whole.new.upperBound {
+      let oldEnd = (oldLine...).first { !removed.contains($0) } ?? oldLine
+      let newEnd = (newLine...).first { !inserted.contains($0) } ?? newLine
+      if oldEnd > oldLine || newEnd > newLine {
+        changes.append(Change(old: oldLine..<oldEnd, new: newLine..<newEnd))
       }
-      (x, y) = (nextX + 1, nextY + 1)
+      (oldLine, newLine) = (oldEnd + 1, newEnd + 1)
     }
     return changes
   }

@@ -1,26 +1,59 @@
-/// Parses Kubernetes timestamps such as `2026-12-18T02:53:19.666705Z`.
+#if canImport(FoundationEssentials)
+  private import FoundationEssentials
+#else
+  private import Foundation
+#endif
+
+/// Converts between text and whole seconds since 1970. All days are in UTC.
 public enum Timestamp {
-  /// Returns the whole seconds since 1970 of an RFC 3339 time; `nil` for any other text.
+  private static let dayStyle = Date.ISO8601FormatStyle().year().month().day()
+  private static let calendar = {
+    var calendar = Calendar(identifier: .gregorian)
+    calendar.timeZone = .gmt
+    return calendar
+  }()
+
+  /// Returns an RFC 3339 time such as `2026-12-18T02:53:19.666705Z`; `nil` for any other text.
   public static func seconds(_ text: String) -> Int? {
-    let parts = text.split { !("0"..."9").contains($0) }.prefix(6).compactMap { Int($0) }
-    guard let offset = offset(of: text), parts.count == 6, parts.allSatisfy({ $0 < 10_000 }) else {
-      return nil
-    }
-    // Years start in March here, which puts the leap day last.
-    let (year, month) = parts[1] > 2 ? (parts[0], parts[1] - 3) : (parts[0] - 1, parts[1] + 9)
-    let leapDays = year / 4 - year / 100 + year / 400
-    let days = year * 365 + leapDays + (153 * month + 2) / 5 + parts[2] - 719_469
-    return ((days * 24 + parts[3]) * 60 + parts[4]) * 60 + parts[5] - offset
+    // Foundation alone would turn 31 February into a day in March.
+    guard seconds(ofDate: String(text.prefix(10))) != nil else { return nil }
+    return (try? Date(text, strategy: .iso8601)).map(seconds)
   }
 
-  /// Returns the seconds by which a time is ahead of UTC, from its ending `Z`, `+02:00` or `-08:00`.
-  private static func offset(of text: String) -> Int? {
-    if text.hasSuffix("Z") { return 0 }
-    let zone = text.suffix(6)
-    let figures = zone.dropFirst().split(separator: ":").compactMap { UInt8($0).map(Int.init) }
-    guard text.utf8.count >= 25, zone.first == "+" || zone.first == "-", figures.count == 2,
-      figures[0] < 24, figures[1] < 60
-    else { return nil }
-    return (figures[0] * 60 + figures[1]) * (zone.first == "-" ? -60 : 60)
+  /// Returns the start of a day such as `2027-03-04`; `nil` for any other text.
+  public static func seconds(ofDate text: String) -> Int? {
+    guard let day = try? dayStyle.parse(text), dayStyle.format(day) == text else { return nil }
+    return seconds(day)
+  }
+
+  /// Returns a time from its parts; `nil` if there is no such time.
+  public static func seconds(
+    year: Int, month: Int, day: Int, hour: Int = 0, minute: Int = 0, second: Int = 0
+  ) -> Int? {
+    let parts = DateComponents(
+      calendar: calendar, year: year, month: month, day: day, hour: hour, minute: minute,
+      second: second)
+    return parts.isValidDate ? parts.date.map(seconds) : nil
+  }
+
+  private static func seconds(_ date: Date) -> Int {
+    Int(date.timeIntervalSince1970.rounded(.down))
+  }
+
+  /// Returns the day of a time, such as `2027-03-04`.
+  public static func date(_ time: Int) -> String {
+    dayStyle.format(Date(timeIntervalSince1970: Double(time)))
+  }
+
+  /// Returns a number of seconds in the largest unit that divides it, such as `60d` or `90m`.
+  public static func duration(_ seconds: Int) -> String {
+    let unit = [("d", 86_400), ("h", 3600), ("m", 60)].first { seconds.isMultiple(of: $0.1) }
+    return unit.map { "\(seconds / $0.1)\($0.0)" } ?? "\(seconds)s"
+  }
+
+  /// Returns the number of days in a month.
+  public static func length(ofMonth month: Int, year: Int) -> Int {
+    let start = calendar.date(from: DateComponents(year: year, month: month))
+    return start.flatMap { calendar.range(of: .day, in: .month, for: $0)?.count } ?? 0
   }
 }

@@ -61,16 +61,6 @@ import Testing
     }
   }
 
-  /// `check PATH…` has a fast path that bypasses the argument parser.
-  @Test(.slow, arguments: Example.all.sliced)
-  func `the fast path and the argument parser give the same output`(_ example: Example) throws {
-    let plain = try Haplan.run(["check", "-o", "json", example.path])
-    let parsed = try Haplan.run(["check", "--color", "auto", "--output=json", example.path])
-    #expect(try plain.json()["formatVersion"] as? String == "1")
-    #expect(plain.stdout == parsed.stdout)
-    #expect(plain.status == parsed.status)
-  }
-
   @Test func `a file named twice is read once`() throws {
     let path = "examples/bad/two-masters/cluster.yaml"
     let once = try Haplan.run(["check", "-o", "json", path])

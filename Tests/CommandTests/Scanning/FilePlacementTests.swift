@@ -41,7 +41,7 @@ import Testing
       ["master", "etcd"].map { "n\(index);DHCP;\($0);\(site);In Production\r\n" }
     }
     let text = "Name;\"IP\nAddress\";Node Type;Site;Status\r\n" + rows.joined()
-    try directory.write("a.csv", try #require(text.data(using: .isoLatin1)))
+    try directory.write("a.csv", "\u{FEFF}" + text)
     let checked = try Haplan.run(["check", "a.csv"], cwd: directory.url).stdout
     #expect(
       checked.contains("3 control-plane nodes (sites Zürich, Genève, Bern) with stacked etcd"))

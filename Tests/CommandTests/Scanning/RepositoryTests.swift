@@ -139,7 +139,7 @@ import Testing
   static let wide = Data(Specs.twoMembers.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] })
 
   @Test(arguments: [
-    Data([0xFF, 0xFE]) + wide, wide,
+    Data([0xFF, 0xFE]) + wide,
     Data([0xFF, 0xFE, 0, 0]) + Data(Specs.twoMembers.utf8.flatMap { [$0, 0, 0, 0] }),
     Data("$ kubectl get x -o yaml\n\(Specs.twoMembers)$\n".utf8),
     Data("root@m1:~# cat /etc/x.yaml\n\(Specs.twoMembers)".utf8),

@@ -1,4 +1,5 @@
 import Discovery
+import Foundation
 import Syntax
 import TestSupport
 
@@ -60,7 +61,7 @@ final class SimulatedKubectl: @unchecked Sendable {
     return host
   }
 
-  private func run(_ words: [String]) -> System.TimedResult {
+  private func run(_ words: [String]) -> Result<System.ProcessResult, System.Failure> {
     if words.contains("current-context") { return output("simulated") }
     if words.contains("config") { return output("https://10.0.0.100:6443") }
     guard !routes.isEmpty else { return error("Unable to connect to the server: EOF") }
@@ -68,7 +69,7 @@ final class SimulatedKubectl: @unchecked Sendable {
       return switch fault.kind {
       case .forbidden: error("Error from server (Forbidden): the request is forbidden")
       case .connectionLost: error("Unable to connect to the server: EOF")
-      case .timeout: .timedOut
+      case .timeout: .failure(System.Failure(message: "timed out", code: ETIMEDOUT))
       case .truncated: output("{'apiVersion': 'v1', 'items': [")
       case .noDiscovery: error("error: the server doesn't have a resource type 'things'")
       }
@@ -80,7 +81,9 @@ final class SimulatedKubectl: @unchecked Sendable {
   }
 
   /// Answers `kubectl get` with the objects that the arguments select.
-  static func get(_ words: [String], from objects: [SimulatedObject]) -> System.TimedResult {
+  static func get(_ words: [String], from objects: [SimulatedObject]) -> Result<
+    System.ProcessResult, System.Failure
+  > {
     func value(of flag: String) -> String? { words.firstIndex(of: flag).map { words[$0 + 1] } }
     let arguments = words.drop { $0 != "get" }.dropFirst()
     let resource = arguments.first?.prefix { $0 != "," } ?? ""
@@ -100,7 +103,7 @@ final class SimulatedKubectl: @unchecked Sendable {
   }
 
   /// The load balancer uses its backends in turn, and so does an API server with its etcd endpoints.
-  private func raw(_ path: String) -> System.TimedResult {
+  private func raw(_ path: String) -> Result<System.ProcessResult, System.Failure> {
     turn += 1
     if path == "/api" {
       let address = cluster.address(ofNode: routes[turn % routes.count])
@@ -130,20 +133,22 @@ final class SimulatedKubectl: @unchecked Sendable {
     }
   }
 
-  private func output(_ text: String) -> System.TimedResult { Self.output(text) }
+  private func output(_ text: String) -> Result<System.ProcessResult, System.Failure> {
+    Self.output(text)
+  }
 
   /// Returns a successful result with the text, in which single quotes stand for double ones.
-  static func output(_ text: String) -> System.TimedResult {
+  static func output(_ text: String) -> Result<System.ProcessResult, System.Failure> {
     var bytes = Array(text.utf8)
     var index = 0
     while index < bytes.count {
       if bytes[index] == UInt8(ascii: "'") { bytes[index] = UInt8(ascii: "\"") }
       index += 1
     }
-    return .ended(System.ProcessResult(status: 0, output: bytes, errors: []))
+    return .success(System.ProcessResult(status: 0, output: bytes, errors: []))
   }
 
-  private func error(_ text: String) -> System.TimedResult {
-    .ended(System.ProcessResult(status: 1, output: [], errors: Array(text.utf8)))
+  private func error(_ text: String) -> Result<System.ProcessResult, System.Failure> {
+    .success(System.ProcessResult(status: 1, output: [], errors: Array(text.utf8)))
   }
 }

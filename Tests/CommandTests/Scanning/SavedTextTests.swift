@@ -1,0 +1,91 @@
+import CommandTestSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// Encodings, timestamps and ignore patterns give the right answer, or an error at their line.
+@Suite struct SavedTextTests {
+  private func check(_ name: String, _ text: String, as encoding: String.Encoding) throws
+    -> Haplan.Result
+  {
+    let directory = try TemporaryDirectory()
+    try directory.write(name, try #require(text.data(using: encoding)))
+    return try directory.haplan("check -o concise \(name)")
+  }
+
+  private static let sheet =
+    "name,role,zone\r\na,control-plane etcd,Bonn\r\nb,control-plane etcd,Köln\r\nc,control-plane etcd,Ulm\r\n"
+  private static let hosts =
+    "[kube_control_plane]\na zone=Bonn\nb zone=Kiel\nc zone=Ulm\n[etcd]\na\nb\nc\n"
+
+  @Test(arguments: [String.Encoding.utf8, .utf16, .utf32])
+  func `Unicode is read`(encoding: String.Encoding) throws {
+    #expect(try check("a.csv", Self.sheet, as: encoding).status == 0)
+  }
+
+  @Test(arguments: [
+    ("a.csv", sheet, "a.csv:3:", "save as CSV UTF-8"),
+    ("hosts.ini", hosts.replacing("Kiel", with: "Köln"), "hosts.ini:3:", "save it as UTF-8"),
+    ("c.yaml", "name: a\rcontrolPlane: {count: 3}\r", "c.yaml:1:", "CR alone"),
+  ])
+  func `another encoding is refused at its line`(
+    name: String, text: String, place: String, remedy: String
+  ) throws {
+    let result = try check(name, text, as: .isoLatin1)
+    #expect(
+      result.status == 2 && result.stdout.contains(place) && result.stdout.contains(remedy),
+      "\(result)")
+  }
+
+  @Test func `a stray byte in a comment is harmless`() throws {
+    #expect(try check("hosts.ini", "# für Köln\n" + Self.hosts, as: .isoLatin1).status == 0)
+  }
+
+  @Test(arguments: [
+    ("2099-02-28T10:00:00.5+01:00", true), ("2099-02-31T10:00:00Z", false),
+    ("2099-13-01T10:00:00Z", false),
+    ("2099-01-01T27:00:00Z", false),
+  ])
+  func `an invalid timestamp is refused`(time: String, isValid: Bool) throws {
+    let report =
+      "apiVersion: output.kubeadm.k8s.io/v1alpha3\nkind: CertificateExpirationInfo\ncertificates:\n- name: apiserver\n  expirationDate: \"\(time)\"\n"
+    #expect(try check("c.yaml", report, as: .utf8).stdout.contains("c.yaml:5:") == !isValid)
+  }
+
+  @Test(
+    .requires("git"),
+    arguments: [
+      "\u{FEFF}lab1/", "lab[[:digit:]]", "lab[![:digit:]]", "[[:upper:]]*", "lab[^2-9]/", "l\\ab1",
+      "**/lab?/*.yaml", "lab[]1]", "*\n!*/\n!lab2/*",
+    ])
+  func `ignore patterns agree with Git`(pattern: String) throws {
+    let names = ["lab1", "lab2", "labs", "Lab3"]
+    let directory = try TemporaryDirectory(files: [".gitignore": pattern + "\n"])
+    for name in names {
+      try directory.write(
+        "\(name)/c.yaml", "{name: \(name), controlPlane: {count: 3}, etcd: stacked}")
+    }
+
+    let ignored = try Haplan.shell(
+      "git init -q && git check-ignore */c.yaml", [], cwd: directory.url
+    ).stdout
+    let checked = try directory.haplan("check -o json .").stdout
+    #expect(
+      names.filter { checked.contains("\"name\": \"\($0)\"") }
+        == names.filter { !ignored.contains($0) })
+  }
+
+  @Test(.requires("python3")) func `the page's policy allows exactly its script`() throws {
+    let script = """
+      "$0" report examples/good/three-zones | python3 -c '
+      import base64, hashlib, re, sys
+      page = sys.stdin.read()
+      code = re.search("<script>(.*)</script>", page, re.S)[1]
+      print(re.search("sha256-([^;]*=)", page)[1], base64.b64encode(hashlib.sha256(code.encode()).digest()).decode())'
+      """
+    let hashes = try Haplan.shell(script, [Haplan.binary.path]).stdout.split(
+      whereSeparator: \.isWhitespace)
+    #expect(
+      hashes.count == 2 && hashes[0] == hashes[1], "update the hash in ReportHTML.swift: \(hashes)")
+  }
+}
