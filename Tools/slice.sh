@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Chooses the share of each law's cases that CI runs. Tests/TestSupport/Slice.swift selects the cases.
+# Chooses the share of each law's cases that CI runs. Tests/Shared/TestSupport/Slice.swift selects the cases.
 
 # A prime, so that a slice does not follow a pattern in the cases. Raise it if .ci/run takes more than 40 minutes.
 slice_count=17

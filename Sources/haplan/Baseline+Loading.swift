@@ -1,5 +1,5 @@
-import HaplanKit
-import Settings
+import CheckPipeline
+import ProjectConfig
 
 extension Baseline {
   /// Reads a baseline file. If it is invalid, prints its problems and throws exit status 2.

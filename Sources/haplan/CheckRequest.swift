@@ -1,10 +1,10 @@
-import Discovery
+import CheckPipeline
 import Fixing
-import HaplanKit
-import Rendering
-import Reporting
+import InputLoading
+import OutputSupport
+import ProjectConfig
+import Reports
 import Rules
-import Settings
 internal import Syntax
 import SystemCalls
 

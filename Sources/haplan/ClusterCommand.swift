@@ -1,5 +1,5 @@
 import ArgumentParser
-internal import Discovery
+internal import InputLoading
 import Syntax
 
 /// A command that reads clusters. All of them accept the same input options.

@@ -1,5 +1,5 @@
 import ArgumentParser
-import HaplanKit
+import CheckPipeline
 import Syntax
 
 /// The options with which `table` compares designs without a file.

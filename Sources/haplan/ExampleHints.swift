@@ -1,7 +1,7 @@
 import ArgumentParser
-import Documentation
-import Rendering
+import OutputSupport
 import Syntax
+import UserManual
 
 /// Chooses the examples from `--help` that lead from a wrong command line to a right one.
 ///

@@ -1,8 +1,8 @@
-import Discovery
+import CheckPipeline
 import Fixing
-import HaplanKit
-import Rendering
-import Reporting
+import InputLoading
+import OutputSupport
+import Reports
 import Rules
 import Syntax
 import SystemCalls

@@ -1,7 +1,7 @@
 import ArgumentParser
-import Documentation
-import Rendering
+import OutputSupport
 import Syntax
+import UserManual
 
 /// Chooses what each help page shows. Man pages and completions have every command and option.
 enum Help {

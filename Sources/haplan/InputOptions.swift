@@ -1,8 +1,8 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import Discovery
-import HaplanKit
-import Settings
+import InputLoading
+import ProjectConfig
 import Syntax
 import SystemCalls
 

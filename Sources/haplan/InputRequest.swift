@@ -1,7 +1,7 @@
+import CheckPipeline
 internal import ClusterModel
-import Discovery
-import HaplanKit
-import Rendering
+import InputLoading
+import OutputSupport
 import SystemCalls
 
 /// The input and output options that most commands share, independent of the argument parser.

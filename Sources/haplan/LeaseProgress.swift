@@ -1,4 +1,4 @@
-import Rendering
+import OutputSupport
 internal import Syntax
 import SystemCalls
 

@@ -1,6 +1,6 @@
 import ArgumentParser
-import Discovery
-import HaplanKit
+import CheckPipeline
+import InputLoading
 import Syntax
 
 /// The flags that select a running cluster, the user to query it as, and further evidence to collect.

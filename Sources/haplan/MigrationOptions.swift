@@ -1,6 +1,6 @@
 import ArgumentParser
 import ClusterModel
-import Migrating
+import Runbooks
 
 /// The options of every command that prints a runbook.
 struct MigrationOptions: ParsableArguments {

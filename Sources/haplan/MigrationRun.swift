@@ -1,11 +1,11 @@
+import CheckPipeline
 import ClusterModel
-import Discovery
 import FaultTolerance
-import HaplanKit
-import Migrating
+import InputLoading
+import OutputSupport
 import Planning
-import Rendering
-import Reporting
+import Reports
+import Runbooks
 import Syntax
 
 /// Reads both sides of a migration, and plans it.

@@ -1,8 +1,8 @@
+import CheckPipeline
 import Fixing
-import HaplanKit
-import Rendering
-import Reporting
-import Settings
+import OutputSupport
+import ProjectConfig
+import Reports
 import Syntax
 import SystemCalls
 

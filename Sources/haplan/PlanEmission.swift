@@ -1,7 +1,7 @@
 import ArgumentParser
-import HaplanKit
+import CheckPipeline
+import OutputSupport
 import Planning
-import Rendering
 internal import Syntax
 import SystemCalls
 

@@ -1,9 +1,9 @@
+import CheckPipeline
 import ClusterModel
-import Discovery
-import HaplanKit
+import InputLoading
+import OutputSupport
 import Planning
-import Rendering
-import Reporting
+import Reports
 import Syntax
 import SystemCalls
 

@@ -1,10 +1,10 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import Discovery
-import HaplanKit
+import InputLoading
+import OutputSupport
 import Planning
-import Rendering
-import Reporting
+import Reports
 import Syntax
 
 /// The options that `table` and `report` share.

@@ -1,7 +1,8 @@
+import ChangeGate
+import CheckPipeline
 import Diagrams
-import HaplanKit
-import Rendering
-import Reporting
+import OutputSupport
+import Reports
 import Syntax
 import SystemCalls
 

@@ -1,9 +1,9 @@
 import ArgumentParser
-import Discovery
+import CheckPipeline
 import FaultTolerance
-import HaplanKit
-import Rendering
-import Reporting
+import InputLoading
+import OutputSupport
+import Reports
 import Syntax
 import SystemCalls
 

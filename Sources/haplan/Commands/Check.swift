@@ -1,11 +1,11 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import Discovery
 import Fixing
-import HaplanKit
+import InputLoading
 import Planning
+import ProjectConfig
 import Rules
-import Settings
 import Syntax
 import SystemCalls
 

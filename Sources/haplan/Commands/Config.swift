@@ -1,5 +1,5 @@
 import ArgumentParser
-import Settings
+import ProjectConfig
 
 struct Config: ParsableCommand {
   static let configuration = CommandConfiguration(

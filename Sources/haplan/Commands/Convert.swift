@@ -1,6 +1,6 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import HaplanKit
 import Syntax
 import SystemCalls
 

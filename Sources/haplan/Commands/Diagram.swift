@@ -1,8 +1,8 @@
 import ArgumentParser
+import CheckPipeline
 import Diagrams
-import HaplanKit
-import Rendering
-import Reporting
+import OutputSupport
+import Reports
 
 /// The formats of `diagram`.
 enum DiagramFormat: String, ExpressibleByArgument, CaseIterable {

@@ -1,10 +1,11 @@
 import ArgumentParser
+import ChangeGate
+import CheckPipeline
 internal import ClusterModel
-import Discovery
-import HaplanKit
-import Rendering
-import Reporting
-import Settings
+import InputLoading
+import OutputSupport
+import ProjectConfig
+import Reports
 import Syntax
 import SystemCalls
 

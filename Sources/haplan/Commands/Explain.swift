@@ -1,7 +1,7 @@
 import ArgumentParser
-import Documentation
-import Rendering
+import OutputSupport
 import Syntax
+import UserManual
 
 struct Explain: ParsableCommand {
   static let configuration = CommandConfiguration(

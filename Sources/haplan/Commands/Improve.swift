@@ -1,12 +1,12 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import Discovery
 import FaultTolerance
 import Fixing
-import HaplanKit
+import InputLoading
+import OutputSupport
 import Planning
-import Rendering
-import Reporting
+import Reports
 import Rules
 import Syntax
 

@@ -1,9 +1,9 @@
 import ArgumentParser
-import Documentation
-import HaplanKit
-import Settings
+import CheckPipeline
+import ProjectConfig
 import Syntax
 import SystemCalls
+import UserManual
 
 extension InitTemplate: ExpressibleByArgument {}
 

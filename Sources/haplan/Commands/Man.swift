@@ -1,6 +1,6 @@
 import ArgumentParser
-import Documentation
-import Rendering
+import OutputSupport
+import UserManual
 
 struct Man: ParsableCommand {
   static let configuration = CommandConfiguration(

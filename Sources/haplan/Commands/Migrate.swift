@@ -1,9 +1,9 @@
 public import ArgumentParser
 public import ClusterModel
-import Discovery
-import Migrating
+import InputLoading
+import OutputSupport
 import Planning
-import Rendering
+import Runbooks
 
 extension ManagingTool: ExpressibleByArgument {
   public init?(argument: String) { self.init(option: argument) }

@@ -1,7 +1,7 @@
+import CheckPipeline
 import ClusterModel
-import HaplanKit
+import OutputSupport
 import Planning
-import Rendering
 import Syntax
 
 /// Builds the request of `plan` from its input file and its flags.

@@ -1,9 +1,9 @@
 public import ArgumentParser
+import CheckPipeline
 public import ClusterModel
-import HaplanKit
-import Migrating
+import OutputSupport
 import Planning
-import Rendering
+import Runbooks
 import Syntax
 import SystemCalls
 

@@ -1,9 +1,9 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
 import Diagrams
 import Fixing
-import HaplanKit
-import Reporting
+import Reports
 
 /// The formats of `report`.
 enum ReportFormat: String, ExpressibleByArgument, CaseIterable {

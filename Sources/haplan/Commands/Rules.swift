@@ -1,5 +1,5 @@
 import ArgumentParser
-import Documentation
+import UserManual
 
 /// The formats of `rules`.
 enum RulesFormat: String, ExpressibleByArgument, CaseIterable {

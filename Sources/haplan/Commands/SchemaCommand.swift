@@ -1,6 +1,6 @@
 import ArgumentParser
-import Documentation
-import Rendering
+import OutputSupport
+import UserManual
 
 struct SchemaCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,10 +1,10 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import Discovery
 import FaultTolerance
-import HaplanKit
-import Rendering
-import Reporting
+import InputLoading
+import OutputSupport
+import Reports
 import Syntax
 import SystemCalls
 

@@ -1,11 +1,11 @@
 import ArgumentParser
+import CheckPipeline
 import ClusterModel
-import Discovery
 import FaultTolerance
 import Fixing
-import HaplanKit
-import Rendering
-import Reporting
+import InputLoading
+import OutputSupport
+import Reports
 import Syntax
 import SystemCalls
 

@@ -1,7 +1,7 @@
 import ArgumentParser
-import HaplanKit
-import Rendering
-import Reporting
+import CheckPipeline
+import OutputSupport
+import Reports
 import Syntax
 import SystemCalls
 

@@ -1,0 +1,298 @@
+internal import ClusterAssembly
+internal import ClusterModel
+internal import CommandFormats
+internal import FormatRegistry
+internal import FormatSupport
+internal import ProjectConfig
+internal import SpecFormats
+internal import Syntax
+internal import SystemCalls
+
+/// The recursive scan of a directory, and the rules for what it skips.
+extension InputGatherer {
+  /// The maximum depth of a scan.
+  static let maxDepth = 64
+  /// The most entries of one ignored directory that are searched for config.
+  private static let maxIgnoredFilesRead = 500
+  /// The directories that never contain cluster config.
+  private static let skippedDirectories: Set<String> = [
+    ".git", ".build", "node_modules", ".history", ".terraform", ".terragrunt-cache", ".venv",
+    ".tox",
+  ]
+
+  /// The patterns of one .gitignore file.
+  final class Ignores {
+    let directory: String
+    let patterns: IgnorePatterns
+
+    /// The files below the directory that are in git's index, and their directories. Git never ignores these.
+    lazy var tracked: Set<String> = {
+      let paths = ((try? System.git(["ls-files", "-z"], in: directory))?.output ?? []).split(
+        separator: 0)
+      return Set(
+        paths.flatMap { PathName.ancestorDirectories(from: String(decoding: $0, as: UTF8.self)) })
+    }()
+
+    private var ignoredDirectories: [String: Bool] = [:]
+
+    init(directory: String, patterns: IgnorePatterns) {
+      self.directory = directory
+      self.patterns = patterns
+    }
+
+    /// Returns whether the patterns ignore a subdirectory. Every file below it asks, so the result is kept.
+    func ignores(directory path: String) -> Bool {
+      let isIgnored =
+        ignoredDirectories[path] ?? (patterns.verdict(path: path, isDirectory: true) == true)
+      ignoredDirectories[path] = isIgnored
+      return isIgnored
+    }
+  }
+
+  /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
+  mutating func scan(
+    _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
+  ) {
+    guard var entries = entries(of: directory, depth: depth) else { return }
+    if depth > 0, isLinkedWorktree(directory, entries) { return }
+    if depth > 0, Self.isVirtualenv(entries) { return skipVirtualenv(directory) }
+    if depth > 0, isKubespray(directory, entries) {
+      skipInstallerSources(of: directory, in: &entries)
+    }
+
+    var ignores = ignores
+    if entries.contains(where: { $0.name == ".gitignore" }),
+      let own = readIgnores(in: directory)
+    {
+      ignores.append(own)
+    }
+    let configuration = finder.configuration(inDirectory: directory)
+    let prefix =
+      switch directory {
+      case ".": ""
+      case "/": "/"
+      default: directory + "/"
+      }
+    let kinds = entries.map { entry in
+      entry.kind ?? tree.kind(of: prefix + entry.name, followingLinks: false)
+    }
+    let backups = BackupDetector(directory: directory, names: entries.map(\.name), kinds: kinds)
+    for (entry, kind) in zip(entries, kinds) {
+      let name = entry.name
+      // A certificate or a Vagrantfile is listed so that it can be named as unused.
+      if kind == .file, SourceCodeDetector.isName(name), !name.hasSuffix(".crt"),
+        name != "Vagrantfile", !isServerList(prefix + name)
+      {
+        continue
+      }
+      let path = prefix + name
+      if !overridesExclude, let configuration,
+        configuration.excludes(finder.absolute(path), isDirectory: entry.kind == .directory)
+      {
+        continue
+      }
+      let copy = backups.marker(
+        for: name, at: path, isDirectory: kind == .directory, inherited: copy)
+      switch kind {
+      case .directory:
+        if Self.isAlwaysSkipped(name, in: directory)
+          || isGitIgnored(path, isDirectory: true, ignores)
+        {
+          continue
+        }
+        // Test data describes no real machines, so it is reported but not read.
+        if PathClassifier.isTestData(name, in: directory) {
+          var budget = Int.max
+          if copy == nil, containsConfig(path, budget: &budget) { list.testData.append(path) }
+          continue
+        }
+        scan(
+          path, root: root, depth: depth + 1, ignores: ignores,
+          copy: copy
+            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isCopyIfNameInUse: true) : nil))
+      case .file: visit(path, name, root: root, ignores, copy)
+      case .link where tree.kind(of: path) == .file:
+        visit(path, name, root: root, ignores, copy, isLink: true)
+      case .link
+      where tree.kind(of: path) == nil && copy == nil && ConfigFileHeuristics.isName(name):
+        list.unreadableInScan.append((path, "is a broken symlink"))
+      default: continue
+      }
+    }
+  }
+
+  /// Returns the entries of a directory, or records why it cannot be scanned.
+  private mutating func entries(of directory: String, depth: Int) -> [System.Entry]? {
+    guard depth < Self.maxDepth else {
+      list.unreadableInScan.append((directory, "is more than \(Self.maxDepth) directories deep"))
+      return nil
+    }
+    do throws(System.Failure) {
+      return try tree.list(directory)
+    } catch {
+      list.unreadable.append((directory, error.message))
+      return nil
+    }
+  }
+
+  /// Returns whether a directory is a linked git worktree, which holds another branch of the same
+  /// repository.
+  private func isLinkedWorktree(_ directory: String, _ entries: [System.Entry]) -> Bool {
+    guard entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
+      let text = try? tree.read("\(directory)/.git", limit: 4096)
+    else { return false }
+
+    // A submodule of a worktree is further down, in `.git/worktrees/NAME/modules/`.
+    let components = String(decoding: text, as: UTF8.self).split(separator: "/")
+    return components.dropLast().last == "worktrees"
+  }
+
+  private static func isVirtualenv(_ entries: [System.Entry]) -> Bool {
+    entries.contains { $0.name == "pyvenv.cfg" }
+  }
+
+  /// Adds a notice if the virtualenv was created in a directory that also holds the user's config.
+  private mutating func skipVirtualenv(_ directory: String) {
+    var budget = Self.maxIgnoredFilesRead
+    guard containsConfig(directory, budget: &budget) else { return }
+    list.notices.append(
+      "skipped \(directory): it is a Python virtualenv; pass the path explicitly to check it")
+  }
+
+  /// Returns a directory's entries, without those that Python manages if it is a virtualenv.
+  private static func withoutPythonPackages(_ entries: [System.Entry]) -> [System.Entry] {
+    guard isVirtualenv(entries) else { return entries }
+
+    let installed = ["pyvenv.cfg", "bin", "include", "lib", "lib64", "share", "Lib", "Scripts"]
+    return entries.filter { !installed.contains($0.name) }
+  }
+
+  /// Returns whether a directory is a copy of kubespray. Release 2.28 renamed the role with its defaults.
+  private func isKubespray(_ directory: String, _ entries: [System.Entry]) -> Bool {
+    guard entries.contains(where: { $0.name == "cluster.yml" }) else { return false }
+    return ["kubespray-defaults", "kubespray_defaults"].contains { role in
+      tree.kind(of: "\(directory)/roles/\(role)") == .directory
+    }
+  }
+
+  /// Removes the directories that hold a vendored kubespray's own code and samples. Its inventories stay.
+  private mutating func skipInstallerSources(of directory: String, in entries: inout [System.Entry])
+  {
+    let names = entries.map(\.name).filter(["contrib", "docs", "roles"].contains).sorted()
+    entries.removeAll { names.contains($0.name) }
+    list.installerSources += names.map { "\(directory)/\($0)" }
+  }
+
+  /// Returns whether a subdirectory is skipped without a notice.
+  private static func isAlwaysSkipped(_ name: String, in directory: String) -> Bool {
+    // These hold Kubernetes' vendored Go sources and Vagrant's disks.
+    ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(directory))/\(name)")
+      || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
+  }
+
+  private func isServerList(_ path: String) -> Bool {
+    guard [".csv", ".tsv"].contains(where: path.inLowercase.hasSuffix),
+      let bytes = try? tree.read(path, limit: 1 << 22)
+    else { return false }
+    return ServerTableFormat.isSpreadsheet(
+      SourceFile(id: FileID(0), path: path, bytes: TextEncoding.utf8(bytes)))
+  }
+
+  private mutating func visit(
+    _ path: String, _ name: String, root: String, _ ignores: [Ignores], _ copy: Copy?,
+    isLink: Bool = false
+  ) {
+    guard !ConfigurationFinder.isName(name), name != ".gitignore",
+      !(isLink && SourceCodeDetector.isName(name)), !isGitIgnored(path, isDirectory: false, ignores)
+    else { return }
+    guard !seen.contains(path) else { return }
+    do throws(System.Failure) {
+      let text = try InputText.read(path, in: tree)
+      let bytes = TextEncoding.utf8(text.bytes)
+      let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
+      if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
+        list.unreadableInScan.append((path, reason))
+      }
+      let isCode = name != "Vagrantfile" && SourceCodeDetector.isSourceCode(name, bytes)
+      if isBinary || isCode { return }
+      if bytes.count > ScriptLimit.maxWords,
+        ScriptLimit.isExceeded(
+          by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
+      {
+        throw System.Failure(message: ScriptLimit.reason)
+      }
+      addFile(path, .scanned(directory: root), text, copy: copy, isLink: isLink)
+    } catch {
+      if copy == nil { list.unreadableInScan.append((path, error.message)) }
+    }
+  }
+
+  /// Returns whether .gitignore excludes a path. Users often keep real config out of git, so
+  /// skipping config adds a notice.
+  private mutating func isGitIgnored(_ path: String, isDirectory: Bool, _ ignores: [Ignores])
+    -> Bool
+  {
+    guard isIgnored(path, isDirectory, ignores) else { return false }
+    // An ignored directory may be a huge cache.
+    var budget = Self.maxIgnoredFilesRead
+    let name = PathName.base(path)
+    let isBackup = !isDirectory && name.hasSubstring(".") && PathClassifier.isCertainBackup(name)
+    if !isBackup, containsConfig(path, budget: &budget) {
+      list.notices.append(Self.notice(ofIgnored: path))
+    }
+    return true
+  }
+
+  static func notice(ofIgnored path: String) -> String {
+    "skipped \(path): listed in .gitignore; pass the path explicitly to check it"
+  }
+
+  /// Returns whether a file, or any file in a directory, is clearly control-plane config.
+  private func containsConfig(_ path: String, depth: Int = 0, budget: inout Int) -> Bool {
+    budget -= 1
+    if let entries = try? tree.list(path) {
+      return depth < 8
+        && Self.withoutPythonPackages(entries).contains { entry in
+          budget > 0
+            && (entry.kind == .directory && !Self.isAlwaysSkipped(entry.name, in: path)
+              || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
+            && containsConfig("\(path)/\(entry.name)", depth: depth + 1, budget: &budget)
+        }
+    }
+    guard !SourceCodeDetector.isName(PathName.base(path)) else { return false }
+    guard let bytes = try? tree.read(path, limit: 1 << 20) else { return false }
+    return ConfigFileHeuristics.isClearlyConfig(SourceFile(id: FileID(0), path: path, bytes: bytes))
+  }
+
+  private func readIgnores(in directory: String) -> Ignores? {
+    let path = directory == "." ? ".gitignore" : "\(directory)/.gitignore"
+    guard tree.isOnDisk, let text = try? tree.read(path, limit: 1 << 20) else { return nil }
+    let patterns = IgnorePatterns(text: text)
+    return patterns.isEmpty ? nil : Ignores(directory: directory, patterns: patterns)
+  }
+
+  /// Returns the .gitignore files of a relative path's parents, up to the current directory.
+  func parentIgnores(_ directory: String) -> [Ignores] {
+    guard !directory.hasPrefix("/"), directory != ".", !directory.hasPrefix("..") else { return [] }
+    return PathName.ancestorDirectories(from: directory).dropFirst().reversed().compactMap(
+      readIgnores)
+  }
+
+  private func isIgnored(_ path: String, _ isDirectory: Bool, _ ignores: [Ignores]) -> Bool {
+    for ignore in ignores.reversed() {
+      let relative =
+        ignore.directory == "." ? path : String(path.dropFirst(ignore.directory.count + 1))
+      // A scan enters an ignored directory only for its tracked files.
+      let parents = PathName.ancestorDirectories(from: relative).dropFirst().dropLast()
+      let isInIgnored = parents.contains {
+        ignore.ignores(directory: $0) && ignore.tracked.contains($0)
+      }
+      if let verdict = isInIgnored
+        ? true : ignore.patterns.verdict(path: relative, isDirectory: isDirectory)
+      {
+        return verdict && !ignore.tracked.contains(relative)
+      }
+    }
+    return false
+  }
+}

@@ -1,0 +1,225 @@
+import OutputSupport
+import Reports
+import Testing
+
+/// A changed line that may decide the control plane fails `diff` if haplan cannot evaluate it.
+@Suite struct DecidingLineTests {
+  private typealias Files = GateRow.Files
+
+  private static let cluster = Files.inventory(nodes: 3)
+  private static let comment = "# haplan: ignore[regression] same hosts"
+
+  /// Returns a change to one file beside a cluster. `⟦old|new⟧` marks the text that differs.
+  private static func edit(
+    _ path: String, _ text: String, fails: Bool, says: [String] = [], omits: [String] = [],
+    beside: Files = cluster
+  ) -> GateRow {
+    let before = text.replacing(/⟦([^|]*)\|([^⟧]*)⟧/) { $0.1 }
+    let after = text.replacing(/⟦([^|]*)\|([^⟧]*)⟧/) { $0.2 }
+    return GateRow(
+      "\(path): \(text)", beside + [path: before + "\n"], beside + [path: after + "\n"],
+      fails: fails,
+      says: says + (fails ? ["cannot compare \(path)"] : []), omits: omits)
+  }
+
+  @Test(arguments: [
+    edit(
+      "create.sh", "MASTERS=⟦3|1⟧", fails: true,
+      says: [
+        "- MASTERS=3 + MASTERS=1", "REASON` above that line",
+        "failed: 1 change could not be compared",
+      ]),
+    edit("create.sh", "export CP_HOSTS=\"oak⟦ elm ash|⟧\"", fails: true, says: ["oak elm ash"]),
+    edit("create.sh", "NUM_CONTROLLERS=⟦3|1⟧", fails: true),
+    edit("create.sh", "SERVERS=⟦3|1⟧", fails: true),
+    edit("create.sh", "ETCD_COUNT=⟦3|1⟧", fails: true),
+    edit(
+      "create.sh", "set -e\n⟦API_VIP=10.0.0.9\n|⟧launch", fails: true,
+      says: ["in place of that line"]),
+    edit(
+      "create.sh", "for i in 1⟦ 2 3|⟧; do\n  launch master-$i\ndone", fails: true,
+      says: ["for i in 1 2 3; do"]),
+    edit("create.sh", "launch master-1⟦\nlaunch master-2|⟧", fails: true),
+    edit(
+      "create.sh", "echo 10.0.0.1 master1 >> /etc/hosts⟦\necho 10.0.0.2 master2 >> /etc/hosts|⟧",
+      fails: true),
+    edit("bin/create", "#!/bin/sh\nMASTERS=⟦3|1⟧", fails: true),
+    edit(
+      "Vagrantfile", "(1..⟦3|1⟧).each do |i|\n  config.vm.define \"master-#{i}\"\nend", fails: true),
+    edit("Vagrantfile", "NODE_COUNT = ⟦3|1⟧", fails: true),
+    edit("prod.tfvars", "control_plane_size = ⟦3|1⟧ * 1", fails: true),
+    edit("vms.tf", "variable \"etcd_nodes\" {\n  default = var.n - ⟦0|2⟧\n}", fails: true),
+    edit("patches/size.yaml", "kind: TalosControlPlane\nspec:\n  replicas: ⟦3|1⟧", fails: true),
+    edit("patches/size.yaml", "- path: /spec/controlPlane/replicas\n  value: ⟦3|1⟧", fails: true),
+    edit("patches/pools.yaml", "pools:\n  - role: master\n    count: ⟦3|1⟧", fails: true),
+    edit("patches/net.yaml", "interface: eth0⟦\nvip:\n  ip: 10.0.0.9|⟧", fails: true),
+    edit("patches/masters.yaml", "count: ⟦3|1⟧", fails: true),
+    edit("patches/hosts.yaml", "masters:\n  - oak⟦\n  - elm|⟧", fails: true),
+  ])
+  func `a line that names the control plane fails`(_ row: GateRow) throws { try row.check() }
+
+  @Test(arguments: [
+    edit("create.sh", "MASTERS=3\nWORKERS=⟦4|2⟧", fails: false),
+    edit("create.sh", "MASTERS=3\nIMAGE=debian-1⟦2|3⟧", fails: false),
+    edit(
+      "create.sh", "MASTER_MEMORY=⟦2|4⟧G\nMASTER_CPU_COUNT=⟦2|4⟧\nETCD_VERSION=3.⟦5|6⟧",
+      fails: false),
+    edit("create.sh", "launch⟦|\nMASTERS=3⟧", fails: false),
+    edit("create.sh", "⟦MASTERS=3\nWORKERS=2|WORKERS=2\n  MASTERS=\"3\" # stacked⟧", fails: false),
+    edit("create.sh", "echo \"⟦starting|creating⟧ the masters\"\nX=⟦1|2⟧", fails: false),
+    edit(
+      "create.sh", "git checkout ⟦master|main⟧\ncurl https://example.test/⟦master|main⟧/a.yaml",
+      fails: false),
+    edit(
+      "create.sh", "cp a ⟦b|c⟧\nDNS_SERVERS=⟦a|b⟧\nINGRESS_VIP=10.0.0.⟦7|8⟧\nREDIS_MASTERS=⟦3|1⟧",
+      fails: false),
+    edit(
+      "create.sh", "for i in 1⟦ 2 3|⟧; do\n  launch worker-$i\n  join master-1\ndone", fails: false),
+    edit("create.sh", "COUNT=⟦3|1⟧", fails: false),
+    edit(
+      "Vagrantfile", "# The ⟦masters|nodes⟧\nmaster.vm.box = \"debian/⟦bookworm|trixie⟧\"",
+      fails: false),
+    edit(
+      "Vagrantfile",
+      "config.vm.define \"master-1\" do |n|\n  n.vm.provider { v.memory = ⟦2|4⟧048 }\nend",
+      fails: false),
+    edit("prod.tfvars", "control_plane_size = \"⟦small|large⟧\"", fails: false),
+    edit("patches/app.yaml", "kind: Deployment\nspec:\n  replicas: ⟦3|1⟧", fails: false),
+    edit("patches/pools.yaml", "pools:\n  - role: worker\n    count: ⟦3|1⟧", fails: false),
+    edit(
+      "patches/size.yaml",
+      "controlPlane:\n  disk:\n    size: ⟦30|10⟧\n  oidc:\n    enabled: ⟦true|false⟧", fails: false),
+    edit("redis/create.sh", "MASTERS=⟦3|1⟧", fails: false),
+    edit("examples/create.sh", "MASTERS=⟦3|1⟧", fails: false),
+    edit("roles/motd/templates/motd.j2", "masters=⟦3|1⟧", fails: false),
+    edit("create.sh", "MASTERS=⟦3|1⟧", fails: false, beside: [:]),
+  ])
+  func `any other line passes`(_ row: GateRow) throws { try row.check() }
+
+  private static let chart: Files = [
+    "prod/Chart.yaml": "apiVersion: v2\nname: prod\n",
+    "prod/templates/nodes.yaml": """
+    apiVersion: controlplane.cluster.x-k8s.io/v1beta1
+    kind: KubeadmControlPlane
+    metadata:
+      name: {{ .Release.Name }}
+    spec:
+      replicas: {{ .Values.controlPlane.replicas }}
+
+    """,
+  ]
+
+  @Test(arguments: [
+    edit("prod/values.yaml", "controlPlane:\n  replicas: ⟦3|1⟧", fails: true, beside: chart),
+    edit("prod/values-eu.yaml", "kubeVip:\n  enabled: ⟦true|false⟧", fails: true, beside: chart),
+    edit(
+      "prod/values.yaml", "controlPlane:\n  version: v1.3⟦4|5⟧.1\nworkers:\n  replicas: ⟦3|1⟧",
+      fails: false,
+      says: ["not compared: prod/values.yaml"], beside: chart),
+    edit(
+      "prod/values.yaml", "master:\n  replicas: ⟦3|1⟧", fails: false, omits: ["not compared"],
+      beside: cluster + [
+        "prod/Chart.yaml": "name: search\n", "prod/templates/a.yaml": "kind: Service\n",
+      ]),
+  ])
+  func `the values of a chart count if its templates hold a control plane`(_ row: GateRow) throws {
+    try row.check()
+  }
+
+  private static let tuning =
+    "sed -i '/- kube-scheduler/a --leader-elect-lease-duration=⟦15|90⟧s' kube-scheduler.yaml"
+
+  @Test(arguments: [
+    edit(
+      "patches/kube-scheduler+json.yaml",
+      "- op: add\n  path: /spec/containers/0/command/-\n  value: --⟦v=2|leader-elect=false⟧",
+      fails: true, says: ["+ value: --leader-elect=false"]),
+    edit(
+      "tune.yml", "- shell: " + tuning, fails: true, says: ["--leader-elect-lease-duration=90s"]),
+    edit(
+      "tune.yml", "- shell: " + tuning, fails: true,
+      beside: cluster
+        + .policy(
+          "clusters: [{name: shop, paths: [hosts.ini], flags: {scheduler: {leader-elect-lease-duration: 15s}}}]"
+        )),
+    edit("examples/tuning.sh", tuning, fails: false),
+    edit("Vagrantfile", "box = 1⟦|\nargs = \"--leader-elect=false\"⟧", fails: true),
+    GateRow(
+      "a copy", cluster + ["a.sh": "kube-scheduler --leader-elect=true\n"],
+      cluster + [
+        "a.sh": "kube-scheduler --leader-elect=true\n",
+        "b.sh": "kube-scheduler --leader-elect=true\n",
+      ], fails: false),
+    edit(
+      "kubeadm.yaml",
+      "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\nscheduler: {extraArgs: {leader-elect-lease-duration: ⟦30|15⟧s}}",
+      fails: false),
+    edit("site.yml", "- name: Write the ⟦first|k3s cluster-init⟧ config", fails: false),
+    edit("operator.yml", "args: [⟦|--leader-elect=true⟧]", fails: false),
+  ])
+  func `a deciding setting also counts when it is added`(_ row: GateRow) throws { try row.check() }
+
+  @Test(arguments: [
+    edit(
+      "create.sh", "⟦|\(comment)\n⟧MASTERS=⟦3|5⟧", fails: false,
+      says: ["accepted: same hosts", "1 change accepted as harmless"]),
+    edit("create.sh", "\(comment)\nMASTERS=⟦3|1⟧", fails: true),
+    edit("create.sh", "⟦|\(comment) until=2020-01-01\n⟧MASTERS=⟦3|1⟧", fails: true),
+    edit(
+      "create.sh", "⟦|\(comment)\n⟧MASTERS=⟦3|5⟧\nlaunch\nETCD_COUNT=⟦3|1⟧", fails: true,
+      says: ["1 change could not"]),
+    edit(
+      "create.sh", "⟦|# haplan: ignore-file[regression] rewrite\n⟧launch\nMASTERS=⟦3|5⟧",
+      fails: false),
+    GateRow(
+      "a deleted file", cluster + ["create.sh": "MASTERS=3\n"], cluster, fails: true,
+      says: ["REASON` to .haplan.yaml"]),
+    GateRow(
+      "a comment in .haplan.yaml", cluster + ["create.sh": "MASTERS=3\n"],
+      cluster + .policy(comment), fails: false),
+    GateRow(
+      "a comment in another directory's .haplan.yaml",
+      .inventory(nodes: 3, at: "a/hosts.ini") + ["b/up.sh": "MASTERS=3\n"],
+      .inventory(nodes: 3, at: "a/hosts.ini") + [
+        "b/up.sh": "MASTERS=1\n", "a/.haplan.yaml": comment + "\n",
+      ], fails: true),
+    GateRow(
+      "a renamed file", cluster + ["create.sh": "MASTERS=3\nA=1\n"],
+      cluster + ["up.sh": "MASTERS=3\nA=2\n"], fails: false),
+    GateRow(
+      "a renamed file with a cut", cluster + ["create.sh": "MASTERS=3\n"],
+      cluster + ["up.sh": "MASTERS=1\n"], fails: true),
+    GateRow(
+      "a deleted copy", cluster + ["a.sh": "MASTERS=3\n", "b.sh": "MASTERS=3\n"],
+      cluster + ["a.sh": "MASTERS=3\n"],
+      fails: false),
+    GateRow(
+      "a file that leaves with its cluster",
+      cluster + .inventory(["db1", "db2", "db3"], at: "edge/hosts.ini") + [
+        "edge/up.sh": "MASTERS=3\n"
+      ],
+      cluster, fails: false, says: ["(removed)"]),
+  ])
+  func `a comment accepts only the lines that it is added to`(_ row: GateRow) throws {
+    try row.check()
+  }
+
+  @Test(arguments: [
+    "join master-⟦1|2⟧ hunter2", "join --token hunter2 master-⟦1|2⟧",
+    "MASTER_IP=10.0.0.⟦1|2⟧ PW=hunter2 ./join",
+    "MASTERS=\"root:hunter2@m⟦1|2⟧\"", "login master⟦1|2⟧:hunter2", "MASTERS=⟦3|1⟧ # hunter2",
+    "MASTERS=\"m1⟦ m2|⟧\"; join hunter2", "MASTERS=⟦3|1⟧ ./join hunter2",
+    "MASTERS=\"m1⟦ m2|⟧\" join \"hunter2\"",
+  ])
+  func `a printed line shows no secret`(line: String) throws {
+    try Self.edit("create.sh", line, fails: true, omits: ["hunter2"]).check()
+  }
+
+  @Test(arguments: [false, true])
+  func `strict fails on any file that was not compared`(isStrict: Bool) throws {
+    let report = try GateRow.report(
+      from: Self.cluster + ["Vagrantfile": "box = 1\n"],
+      to: Self.cluster + ["Vagrantfile": "box = 2\n"], isStrict: isStrict)
+    #expect(report.outcome == (isStrict ? .failed : .passed))
+  }
+}
