@@ -39,7 +39,7 @@ def plan(layout: Layout) -> str:
                for n in range(1, layout.count + 1)]
     (WORK / "servers.json").write_text(json.dumps({"name": "lab", "vip": VIP, "servers": servers}))
     workstation(f"haplan plan servers.json {layout.options} --kubernetes-version {KUBERNETES_VERSION} "
-                "--output-folder plan")
+                "--output-dir plan")
     workstation("sed -i 's/  # replace: interface.*//' */keepalived.conf", PLAN)
     files = sorted(file for file in PLAN.rglob("*") if file.is_file())
     return hashlib.sha256(time.strftime("%F").encode() + b"".join(file.read_bytes() for file in files)).hexdigest()

@@ -233,13 +233,8 @@ package enum Manual {
   private static let stability = """
     ## Stable interfaces
 
-    A release may add to these, but does not rename or remove anything:
-
-    - Commands, flags and their values, exit statuses, and the names of rules and categories
-    - JSON keys and enum values. Ignore keys that you do not recognize.
-    - `x` and `?` at the start of a [summary](answers.md#the-summary-block), and `passed:` and `failed:`
-    - `yes:`, `no:` and the [reason codes](running-cluster.md#reason-codes) of `can-drain`
-    - Specs with or without their header, plan requests, `.haplan.yaml`, suppression comments, baselines, saved reports and tables
+    - What this manual shows keeps working, unless the changelog gives an upgrade step. Ignore JSON keys that you do not recognize.
+    - Stored files always open: specs, plan requests, `.haplan.yaml`, suppression comments, baselines, reports and tables.
 
     A [description](descriptions.md) is not stable, because a release may understand more of it. Neither
     are layouts and sentences, including `message` and `verdict` in JSON. Rewording does not invalidate a

@@ -10,8 +10,7 @@ extension System {
   /// A temporary file or directory that will be renamed into place. It is locked while its process
   /// runs, so an unlocked one was left behind by a killed run.
   package struct Temporary {
-    /// The part of a temporary name that precedes its digits. A leftover file may have a dot and
-    /// the target's name before it.
+    /// The part of a temporary name that precedes its digits.
     private static let nameMarker = ".haplan-"
 
     let path: String
@@ -42,10 +41,7 @@ extension System {
 
     /// Returns whether a file name is that of a haplan temporary file.
     package static func isName(_ name: String) -> Bool {
-      guard name.hasPrefix(".") else { return false }
-      var rest = name[...]
-      while let last = rest.utf8.last, (0x30...0x39).contains(last) { rest.removeLast() }
-      return rest.endIndex < name.endIndex && rest.hasSuffix(nameMarker)
+      name.hasPrefix(nameMarker) && UInt64(name.dropFirst(nameMarker.count)) != nil
     }
 
     /// Removes the temporary files that killed runs left in a directory.

@@ -16,7 +16,7 @@ struct Man: ParsableCommand {
   var page = "haplan"
 
   @Option(
-    name: [.customLong("output-dir"), .long],
+    name: .customLong("output-dir"),
     help: ArgumentHelp(
       "Write all pages to man1 and man5 in this directory.", valueName: "directory"),
     completion: .directory)

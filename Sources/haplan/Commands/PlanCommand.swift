@@ -133,7 +133,7 @@ struct PlanCommand: ClusterCommand {
   var endpoint: String?
 
   @Option(
-    name: [.customLong("vip"), .long],
+    name: .customLong("vip"),
     help: "Virtual IP (VIP). Without --load-balancers, the control-plane nodes hold it.")
   var virtualAddress: String?
 

@@ -38,13 +38,6 @@ package enum StarterSpec {
 
     """
 
-  /// The settings of the starter that earlier releases wrote, which must not pass for a real cluster either.
-  private static let earlierSettings: [Substring] = [
-    "apiVersion: haplan.dev/v1alpha1", "kind: Cluster", "metadata:", "name: prod", "spec:",
-    "kubernetesVersion: v1.33.2", "controlPlane:", "zones: {a: 1, b: 1, c: 1}", "etcd: stacked",
-    "requirements:", "survive: [1 node, 1 zone]",
-  ]
-
   /// Returns whether a file differs from the starter spec only in comments and blank lines.
   static func isUnedited(_ bytes: [UInt8]) -> Bool {
     func settings(_ text: String) -> [Substring] {
@@ -52,8 +45,7 @@ package enum StarterSpec {
         .filter { !$0.isEmpty && !$0.hasPrefix("#") }
     }
     return ByteSearch.contains("# Edit this spec to match", in: bytes)
-      && [settings(text), earlierSettings].contains(
-        settings(String(decoding: bytes, as: UTF8.self)))
+      && settings(text) == settings(String(decoding: bytes, as: UTF8.self))
   }
 
   /// Returns the `requirements` key, or a commented example if there are none.

@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test func `a plan for one zone has no unused suppression`() throws {
-    _ = try run("plan --zones a --survive node=1 --emit talos --output-folder out")
+    _ = try run("plan --zones a --survive node=1 --emit talos --output-dir out")
     #expect(
       try directory.read("out/cluster.yaml").contains("ignore-file[single-point-of-failure(zone "))
     #expect(try !run("check out").contains("unused-suppression"))

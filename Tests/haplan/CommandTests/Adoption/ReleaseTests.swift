@@ -7,7 +7,7 @@ import Testing
 @Suite struct ReleaseTests {
   @Test func `man pages pass groff and cover every command`() throws {
     let directory = try TemporaryDirectory()
-    #expect(try Haplan.run(["man", "--folder", "m"], cwd: directory.url).status == 0)
+    #expect(try Haplan.run(["man", "--output-dir", "m"], cwd: directory.url).status == 0)
     let names = try FileManager.default.contentsOfDirectory(atPath: directory.file("m/man1").path)
     #expect(Set(names).isSuperset(of: ["haplan.1", "haplan-check.1", "haplan-config-show.1"]))
     let page = try directory.read("m/man1/haplan-check.1")
@@ -21,7 +21,7 @@ import Testing
   @Test(.requires("groff", CompletionTests.has("groff")))
   func `groff accepts the man pages`() throws {
     let directory = try TemporaryDirectory()
-    #expect(try Haplan.run(["man", "--folder", "m"], cwd: directory.url).status == 0)
+    #expect(try Haplan.run(["man", "--output-dir", "m"], cwd: directory.url).status == 0)
     let script = """
       for page in m/*/*; do groff -man -ww -z -T utf8 "$page" || exit 1; done
       """

@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test func `a read-only file survives --overwrite`() throws {
-    let plan = "plan --zones a,b,c --survive zone=1 --emit kubeadm --output-folder out --overwrite"
+    let plan = "plan --zones a,b,c --survive zone=1 --emit kubeadm --output-dir out --overwrite"
     #expect(try run(plan).status == 0)
     let file = try directory.write("out/cluster.yaml", "edited\n")
     try FileManager.default.setAttributes([.posixPermissions: 0o444], ofItemAtPath: file.path)

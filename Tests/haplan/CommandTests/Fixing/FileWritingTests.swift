@@ -5,11 +5,8 @@ import Testing
 
 /// Writing a file loses no data and leaves no temporary files.
 @Suite struct FileWritingTests {
-  /// Temporary files of killed runs. Earlier releases put the file name and PID in the name, and
-  /// PID 1 is always running.
-  static let leftOvers = [
-    ".c.yaml.haplan-1", ".haplan-18446744073709551615", ".prod.haplan-99/x.yaml",
-  ]
+  /// Temporary files of killed runs.
+  static let leftOvers = [".haplan-1", ".haplan-18446744073709551615", ".haplan-99/x.yaml"]
 
   @Test func `leftover temporary files are ignored, and removed by the next write`() throws {
     let directory = try TemporaryDirectory()

@@ -77,7 +77,7 @@ import Testing
         endpoint: "\(endpoint)"
       """)
     let result = try Haplan.run(
-      ["plan", "request.yaml", "--emit", "kubeadm,haproxy,keepalived", "--output-folder", "out"],
+      ["plan", "request.yaml", "--emit", "kubeadm,haproxy,keepalived", "--output-dir", "out"],
       cwd: directory.url)
     #expect(result.status == (fault == nil ? 0 : 2), "\(result.stderr)")
     #expect(fault.map(result.stderr.contains) ?? true, "\(result.stderr)")

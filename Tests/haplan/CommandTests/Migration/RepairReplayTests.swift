@@ -77,7 +77,7 @@ import Testing
     Case(
       title: "an external member with a unit from plan --emit is dead",
       script: """
-        "$HAPLAN" plan --topology external --survive '1 machine' --emit systemd --output-folder plan >/dev/null
+        "$HAPLAN" plan --topology external --survive '1 machine' --emit systemd --output-dir plan >/dev/null
         use_units; halt KILL e3; serves "$(client 1)"; keys 1 >kept
         repair --dead e3; verify
         """),

@@ -130,7 +130,7 @@ import Testing
         virtualAddress: 10.1.0.4
       """
     let directory = try TemporaryDirectory()
-    let words = ["--emit", "systemd,haproxy", "--output-folder", directory.file("out").path]
+    let words = ["--emit", "systemd,haproxy", "--output-dir", directory.file("out").path]
     let result = try Haplan.run(["plan", "-"] + words, text: request)
     #expect(result.status == 0, "\(result.stderr)")
     let servers = "server cp-a [2001:4860::a]:6443\n    server cp-b [2001:4860::b]:6443\n"
@@ -151,7 +151,7 @@ import Testing
 
   @Test func `an existing directory is not overwritten`() throws {
     let directory = try TemporaryDirectory()
-    let words = Self.plan + ["--emit", "kubeadm", "--output-folder", directory.file("out").path]
+    let words = Self.plan + ["--emit", "kubeadm", "--output-dir", directory.file("out").path]
     #expect(try Haplan.run(words).status == 0)
     // Repeating the same command changes nothing and succeeds.
     #expect(try Haplan.run(words).status == 0)
@@ -173,7 +173,7 @@ import Testing
     try directory.write("file", "mine")
     for path in ["file", "file/out"] {
       let result = try Haplan.run(
-        Self.plan + ["--emit", "kubeadm", "--output-folder", directory.file(path).path])
+        Self.plan + ["--emit", "kubeadm", "--output-dir", directory.file(path).path])
       #expect(result.status == 2 && !result.stderr.isEmpty && result.stdout.isEmpty)
     }
     #expect(try directory.read("file") == "mine")
@@ -182,17 +182,17 @@ import Testing
 
   @Test(arguments: [
     (["--emit", "kubeadm"], "--output-dir"),
-    (["--output-folder", "x"], "--emit"),
-    (["--emit", "ansible", "--output-folder", "x"], "expected one of kubeadm, systemd"),
-    (["--emit", "kubeadm,systemd", "--output-folder", "x"], "both manage the control plane"),
-    (["--emit", "haproxy", "--emit", "nginx", "--output-folder", "x"], "choose one"),
-    (["--emit", "keepalived", "--output-folder", "x"], "--load-balancers 2"),
+    (["--output-dir", "x"], "--emit"),
+    (["--emit", "ansible", "--output-dir", "x"], "expected one of kubeadm, systemd"),
+    (["--emit", "kubeadm,systemd", "--output-dir", "x"], "both manage the control plane"),
+    (["--emit", "haproxy", "--emit", "nginx", "--output-dir", "x"], "choose one"),
+    (["--emit", "keepalived", "--output-dir", "x"], "--load-balancers 2"),
     (
-      ["--emit", "kubeadm", "--output-folder", "x", "--kubernetes-version", "v1.21.0"],
+      ["--emit", "kubeadm", "--output-dir", "x", "--kubernetes-version", "v1.21.0"],
       "1.22 or later"
     ),
     (
-      ["--emit", "kubeadm", "--output-folder", "x", "--kubernetes-version", "new"],
+      ["--emit", "kubeadm", "--output-dir", "x", "--kubernetes-version", "new"],
       "not a Kubernetes version"
     ),
   ])
@@ -214,7 +214,7 @@ import Testing
         limits: {members: 1, nodes: 300}
         survive: [253 api-server]
       """
-    let words = ["plan", "-", "--emit", "haproxy", "--output-folder", directory.file("out").path]
+    let words = ["plan", "-", "--emit", "haproxy", "--output-dir", directory.file("out").path]
     let result = try Haplan.run(words + ["--load-balancers", "1"], text: request)
     #expect(result.status == 2)
     #expect(result.stderr.contains("placeholder addresses for only 253 machines"))
@@ -224,7 +224,7 @@ import Testing
   @Test func `an infeasible request writes nothing`() throws {
     let directory = try TemporaryDirectory()
     let result = try Haplan.run([
-      "plan", "--zones", "a,b", "--survive", "zone=1", "--emit", "kubeadm", "--output-folder",
+      "plan", "--zones", "a,b", "--survive", "zone=1", "--emit", "kubeadm", "--output-dir",
       directory.file("out").path,
     ])
     #expect(result.status == 1 && result.stderr.contains("not possible"))

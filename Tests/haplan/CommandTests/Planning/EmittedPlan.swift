@@ -52,7 +52,7 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
     spec = planning.stdout
     result = try Haplan.run(
       ["plan"] + words + [
-        "--emit", tools.joined(separator: ","), "--output-folder", directory.path,
+        "--emit", tools.joined(separator: ","), "--output-dir", directory.path,
       ],
       text: text)
   }
@@ -145,7 +145,7 @@ extension EmittedPlan {
       "names that are settled",
       [
         "--zones", "a,b,c", "--survive", "1 zone", "--load-balancers", "2", "--endpoint",
-        "k8s.company.net:8443", "--virtual-address", "10.9.0.4",
+        "k8s.company.net:8443", "--vip", "10.9.0.4",
       ]
     ),
   ]

@@ -180,7 +180,7 @@ import Testing
     for tool in ["systemd", "kubeadm"] where tool == "systemd" || version != "1.20.0" {
       let words = [
         "plan", "--zones", "a,b,c", "--survive", "1 zone", "--endpoint", "10.0.0.9:6443",
-        "--kubernetes-version", "v\(version)", "--emit", tool, "--output-folder", tool,
+        "--kubernetes-version", "v\(version)", "--emit", tool, "--output-dir", tool,
       ]
       let plan = try Haplan.run(words, cwd: directory.url)
       #expect(plan.status == 0, "\(plan.stderr)")

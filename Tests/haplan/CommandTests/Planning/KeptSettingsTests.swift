@@ -42,7 +42,7 @@ import Testing
       "controlPlane: {zones: {x: 1, y: 1, z: 1}, scheduler: {flags: {leader-elect-lease-duration: 90s}}}",
       "etcd: stacked", "requirements: {survive: [1 zone], controllerTakeover: 40s}",
       "webhooks: [{name: audit, blocks: [leases], failurePolicy: Ignore}]")
-    let (result, directory) = try plan(spec, "--emit", "systemd", "--output-folder", "new")
+    let (result, directory) = try plan(spec, "--emit", "systemd", "--output-dir", "new")
     // A renewal times out after half the deadline, which must outlast the webhook's 10s.
     let timings = "a lease of 32s, a renew deadline of 21s"
     #expect(result.status == 0 && result.stderr.contains(timings), "\(result)")

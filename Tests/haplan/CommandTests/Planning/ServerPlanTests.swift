@@ -100,7 +100,7 @@ import Testing
       "cannot listen on port 6443"
     ),
     (servers, "--emit k3s,kube-vip --endpoint 10.4.0.9:8443", "nothing would listen on port 8443"),
-    (servers, "--emit k3s,kube-vip --virtual-address 10.4.0.5", "the VIP is the address of s5"),
+    (servers, "--emit k3s,kube-vip --vip 10.4.0.5", "the VIP is the address of s5"),
     (servers, "--emit k3s --topology external", "supports only stacked etcd"),
     (servers, "--emit talos,kube-vip", "Talos nodes hold the VIP themselves"),
     (servers, "--emit kubeadm", "These files alone do not serve 10.4.0.9:6443"),
@@ -133,7 +133,7 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write("in.yaml", input)
     let result = try Haplan.shell(
-      "\"$1\" plan in.yaml \(options) --output-folder out 2>&1; find out -type f -exec cat {} +",
+      "\"$1\" plan in.yaml \(options) --output-dir out 2>&1; find out -type f -exec cat {} +",
       ["sh", Haplan.binary.path], cwd: directory.url)
     #expect(result.stdout.contains(expected), "\(result.stdout.prefix(400))")
   }

@@ -40,7 +40,7 @@ import Testing
   ]
 
   static func emit(_ tools: String) -> String {
-    "plan a.yaml --virtual-address 10.0.0.9 --emit \(tools),keepalived --output-folder o >/dev/null && \"$1\" what-if o --fail "
+    "plan a.yaml --vip 10.0.0.9 --emit \(tools),keepalived --output-dir o >/dev/null && \"$1\" what-if o --fail "
   }
 
   @Test(.slow, arguments: cases)

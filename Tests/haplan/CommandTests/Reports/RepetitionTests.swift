@@ -22,7 +22,7 @@ import Testing
     ])
   func `a fresh plan of 11 machines takes at most 50 lines`(tools: String) throws {
     let plan = try run(
-      "plan --zones a,b,c --survive node=2 --topology external --load-balancers 3 --emit \(tools) --output-folder out"
+      "plan --zones a,b,c --survive node=2 --topology external --load-balancers 3 --emit \(tools) --output-dir out"
     )
     #expect(plan.status == 0, "\(plan.stderr)")
     let text = try run("check out").stdout

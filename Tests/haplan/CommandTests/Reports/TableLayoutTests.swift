@@ -73,6 +73,17 @@ import Testing
     #expect(result.status == 0, "\(result.stderr)")
   }
 
+  @Test(arguments: ["md", "html"])
+  func `a table of layout 20 passes until its cluster changes`(format: String) throws {
+    let sample = try Sample("two-zones-2386d7e0", format)
+    let check = "table --check \(sample.file) --exact two-zones.yaml"
+    #expect(sample.text.contains("haplan table v20"))
+    #expect(try sample.directory.haplan(check).status == 0)
+
+    try sample.editSpec("zone: b}}", "zone: a}}")
+    #expect(try sample.directory.haplan(check).status == 1)
+  }
+
   /// These tables do not record the load balancer as a single point of failure.
   @Test(arguments: ["md", "json"])
   func `an older table of a cluster with an unknown fact passes`(format: String) throws {
