@@ -101,7 +101,7 @@ package struct FixAdvice {
 
     let (isPatch, refusal) = access(to: fixable.map { path($0.span.file) }.uniqued, in: list)
     let result = Fixer.recommendedFix(
-      list, reading: reading, options: options, goals: nil, refusal: refusal)
+      list, reading: reading, report: report, options: options, goals: nil, refusal: refusal)
 
     let arguments = ["check", "--fix"] + (isPatch ? ["--diff"] : []) + result.unsafeFlag
     return Run(
@@ -225,7 +225,8 @@ package struct FixAdvice {
 
     let (isPatch, refusal) = access(to: paths, in: improveList)
     let result = Fixer.recommendedFix(
-      improveList, reading: improveReading, options: optionsWithBaseline, goals: options.survive,
+      improveList, reading: improveReading, report: matchesCheck ? report : nil,
+      options: optionsWithBaseline, goals: options.survive,
       refusal: refusal)
 
     // Recommend the command only if it has work to do, and leaves the machines of sound clusters

@@ -18,9 +18,11 @@ struct FixState {
   let list: InputList
   private let options: Options
 
-  /// Reads the inputs, unless the caller has their `reading` already.
-  init(_ list: InputList, options: Options, texts: [String: [UInt8]] = [:], reading: Reading? = nil)
-  {
+  /// Reads and checks the inputs, unless the caller has their `reading` or their `report` already.
+  init(
+    _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], reading: Reading? = nil,
+    report: CheckReport? = nil
+  ) {
     self.list = list
     self.options = options
     self.texts = texts
@@ -28,8 +30,8 @@ struct FixState {
 
     // An old baseline is matched by the former names in the summaries.
     let detail: Checking.Detail = options.baseline == nil ? .findings : .complete
-    report = Checking.report(of: self.reading, options: options, detail: detail)
-    reportOfAllRules = Checking.reportOfAllRules(of: self.reading, options: options) ?? report
+    self.report = report ?? Checking.report(of: self.reading, options: options, detail: detail)
+    reportOfAllRules = Checking.reportOfAllRules(of: self.reading, options: options) ?? self.report
     reasonsNotToEdit = self.reading.reasonsNotToEdit
 
     // A file with an origin was rendered from a template.

@@ -2,7 +2,7 @@ package import CheckPipeline
 package import ClusterModel
 package import InputLoading
 internal import OutputSupport
-internal import Reports
+package import Reports
 internal import Rules
 internal import Syntax
 
@@ -12,12 +12,13 @@ extension Fixer {
   ///
   /// It applies unsafe fixes only if an error or a warning needs one, and all of them stay within specs and
   /// descriptions, from which no cluster runs, or meet a requirement that the user has stated. None of them
-  /// may remove a suppression.
+  /// may remove a suppression. Pass the `report` of `reading` if there is one.
   package static func recommendedFix(
-    _ list: InputList, reading: Reading, options: Options, goals: [Requirements.Survive]?,
+    _ list: InputList, reading: Reading, report: CheckReport? = nil, options: Options,
+    goals: [Requirements.Survive]?,
     refusal: @escaping (String) -> String?
   ) -> FixResult {
-    let state = FixState(list, options: options, reading: reading)
+    let state = FixState(list, options: options, reading: reading, report: report)
     func way(unsafe: Bool) -> Action {
       guard let goals else { return .fix(unsafe: unsafe) }
       return .improve(surviving: goals, unsafe: unsafe)

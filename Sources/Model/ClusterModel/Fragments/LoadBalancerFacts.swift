@@ -127,7 +127,9 @@ public struct EtcdProxy: Sendable {
 /// A backend in a load balancer's config.
 public struct BackendFact: Sendable {
   /// The address as `host:port` or `host`. An IPv6 address with a port is in brackets.
-  public var text: Located<String>
+  public var text: Located<String> { didSet { host = Self.host(in: text) } }
+  /// The host of `text`, without the port.
+  public private(set) var host: String
   /// The name of the backend, as in HAProxy's `server NAME`.
   @Boxed public var label: Located<String>?
   /// Whether the backend is used only when no other backend is up.
@@ -148,10 +150,12 @@ public struct BackendFact: Sendable {
   public init(text: Located<String>, entry: Span) {
     self.text = text
     self.entry = entry
+    host = Self.host(in: text)
   }
 
-  /// The host of `text`, without the port.
-  public var host: String { HostPort.parse(text.value)?.host ?? text.value }
+  private static func host(in text: Located<String>) -> String {
+    HostPort.parse(text.value)?.host ?? text.value
+  }
 
   /// Whether this is OpenShift's bootstrap machine, which is removed after installation.
   public var isBootstrap: Bool {

@@ -32,23 +32,33 @@ package struct SettingMention: Sendable {
     other.file == span.file && document.contains(Int(other.start))
   }
 
-  /// Returns the mentions outside comments, except those that belong to another program.
-  package static func all(in file: SourceFile) -> [SettingMention] {
+  /// Returns the mentions outside comments, except those that belong to another program. `readNames` has the
+  /// places of names that have become facts, which need no second look.
+  package static func all(in file: SourceFile, besides readNames: [Range<Int>] = [])
+    -> [SettingMention]
+  {
     let found = scanner.scan(file.bytes)
     if found.ids.isEmpty { return [] }
 
-    let text = IndentedText(file.withoutComments.bytes)
-    let lowercased = text.bytes.map(\.inLowercase)
-    var names: Set<Range<Int>> = []
+    let code = file.withoutComments.bytes
+    let lowercased = code.map(\.inLowercase)
+    var offsets: [Int] = []
     for word in spellings where found.contains(word.id) {
       var start = 0
       while let offset = ByteSearch.firstIndex(of: word.text, in: lowercased, from: start) {
-        let name = text.name(around: offset)
-        names.insert(name)
-        start = name.upperBound
+        if !readNames.contains(where: { $0.contains(offset) }) { offsets.append(offset) }
+        start = offset + 1
       }
     }
-    return names.sorted { $0.lowerBound < $1.lowerBound }.compactMap {
+    if offsets.isEmpty { return [] }
+
+    // A name is measured once, however many words it has.
+    let text = IndentedText(code)
+    var names: [Range<Int>] = []
+    for offset in offsets.sorted() where names.last?.contains(offset) != true {
+      names.append(text.name(around: offset))
+    }
+    return names.compactMap {
       SettingMention(at: $0, in: text, file: file)
     }
   }

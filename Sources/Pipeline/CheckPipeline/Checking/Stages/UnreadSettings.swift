@@ -33,8 +33,9 @@ package struct UnreadSettings {
     let candidates = files.filter { file in
       Self.maySetFlags(file, reading: readings[file.id], isUsed: usedFiles.contains(file.id))
     }
+    let readNames = Self.namesOfDecidingFlags(in: clusters)
     let mentions = Parallel.map(count: candidates.count, jobs: jobs) {
-      SettingMention.all(in: candidates[$0])
+      SettingMention.all(in: candidates[$0], besides: readNames[candidates[$0].id] ?? [])
     }.joined()
     if mentions.isEmpty { return }
 
@@ -51,6 +52,22 @@ package struct UnreadSettings {
       }
     }
     byCluster = byCluster.mapValues { $0.uniqued { [$0.component.program, $0.setting.flag] } }
+  }
+
+  /// Returns the places, by file, at which the clusters' deciding flags are written under their own names.
+  private static func namesOfDecidingFlags(in clusters: [Cluster]) -> [FileID: [Range<Int>]] {
+    var places: [FileID: [Range<Int>]] = [:]
+    for cluster in clusters {
+      for set in cluster.flagSets where !set.isBuiltIn {
+        for flag in set.flags
+        where flag.nameSpan.range.count == flag.name.utf8.count
+          && DecidingSetting(rawValue: flag.name) != nil
+        {
+          places[flag.nameSpan.file, default: []].append(flag.nameSpan.range)
+        }
+      }
+    }
+    return places
   }
 
   private mutating func add(_ mention: SettingMention, to cluster: Cluster, isParsed: Bool) {
