@@ -128,7 +128,7 @@ struct Simulator {
       return shared.contains { $0.vip == host && leads($0) }
     }
     // Nothing holds an endpoint that is next to the VIP of every self-hosted load balancer.
-    let haveVIPs = sketch.balancers.allSatisfy {
+    let haveVIPs = shared.allSatisfy {
       $0.vip != nil && !["cloud", "dns", "node-local"].contains($0.kind)
     }
     if case .host = sketch.endpoint, haveVIPs { return nil }

@@ -36,6 +36,7 @@ import Testing
     "ClusterStateFormats": ["SwiftASN1"],
     "FaultTolerance": ["Synchronization"],
     "CheckPipeline": ["Synchronization"],
+    "ChangeGate": ["Synchronization"],
     "LanguageService": ["FoundationEssentials", "Foundation"],
     "haplan": ["ArgumentParser"],
   ]
@@ -153,7 +154,7 @@ import Testing
     // These group entries, look for duplicates or rank misspellings.
     let groupings = """
       BackendMatcher ContainmentRules DuplicateHostIdentity MemberPlacement MemberTable SameHostsRule ServerList
-      StrayNames
+      StrayNames ClusterBuilder+EndpointLists
       """
 
     let call = /HostName\.(key|label|shortName)\b/

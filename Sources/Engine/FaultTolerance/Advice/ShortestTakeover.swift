@@ -29,7 +29,7 @@ package struct ShortestTakeover: Sendable, Equatable {
       let seconds = Int(loadBalancerWait.rounded(.up))
       causes.insert("a standby waits up to \(seconds) s for its load balancer", at: 0)
     }
-    return "the shortest limit that lease timings can meet is \(text), because "
+    return "with lease timings alone, the shortest possible limit is \(text), because "
       + causes.joined(separator: ", and because ")
   }
 }

@@ -15,8 +15,11 @@ public enum Timestamp {
 
   /// Returns an RFC 3339 time such as `2026-12-18T02:53:19.666705Z`; `nil` for any other text.
   public static func seconds(_ text: String) -> Int? {
-    // Foundation alone would turn 31 February into a day in March.
-    guard seconds(ofDate: String(text.prefix(10))) != nil else { return nil }
+    // Foundation alone would roll 31 February or hour 27 over.
+    let localTime = text.prefix(19) + "Z"
+    guard
+      (try? Date(String(localTime), strategy: .iso8601))?.formatted(.iso8601) == String(localTime)
+    else { return nil }
     return (try? Date(text, strategy: .iso8601)).map(seconds)
   }
 

@@ -35,6 +35,11 @@ struct CommandRunner {
     write(.fix(unsafe: unsafe), to: [repository.path])
   }
 
+  /// Runs `improve --write`.
+  func improve() -> FixResult {
+    write(.improve(surviving: [], unsafe: false), to: [repository.path])
+  }
+
   /// Runs `check --add-ignore`, and writes the files.
   func accept(reason: String) { _ = write(.accept(reason: reason), to: [repository.path]) }
 

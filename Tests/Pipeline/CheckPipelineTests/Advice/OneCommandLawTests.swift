@@ -33,7 +33,12 @@ import Testing
       // A zone that the file did not have must not pass unnoticed.
       #expect(!text.contains("zone-3") || left.contains("placeholder-left"), comment)
       guard !file.sharesAnchor else { continue }
-      #expect(left.filter { $0 != "placeholder-left" } == [], comment)
+      // A host stays in its inventory until `migrate` has removed its member.
+      let isInventory = [.ini, .yamlInventory].contains(file.form)
+      let awaitsMigration =
+        isInventory && runner.improve().tasks.contains { $0.text.contains("haplan migrate") }
+      let expected = awaitsMigration ? ["etcd-even-member-count"] : []
+      #expect(left.filter { $0 != "placeholder-left" } == expected, comment)
       finished += result.changes.count
     }
     Sample.expectCases(finished, atLeast: 70)

@@ -39,7 +39,7 @@ import Testing
     Case("binary.yaml", Data([0, 1, 2, 0xFF]), says: "binary", at: "1:1"),
     Case(
       "latin.yaml", Data(spec("  x: ".replacing("x", with: "\u{E4}")).utf8) + Data([0xE9, 0x0A]),
-      says: "not UTF-8: invalid byte 0xE9", at: "5:6"),
+      says: "not UTF-8 (invalid byte 0xE9)", at: "5:6"),
     Case(
       "utf16le.yaml", Data([0xFF, 0xFE]) + Data("kind".utf16.flatMap { [UInt8($0), 0] }) + [0],
       says: "UTF-16", at: "1:"),

@@ -144,7 +144,8 @@ import Testing
     let text = try Haplan.run(words + ["--fewest-changes", "-o", "text"], cwd: directory.url)
     #expect(text.status == 0, "\(text.stderr)")
     #expect(text.stdout.ranges(of: "  etcd\n").count == 5)
-    #expect(text.stdout.contains("fewest possible changes: 1 machine moved"), "\(text.stdout)")
+    #expect(
+      text.stdout.contains("fewest changes without a new zone: 1 machine moved"), "\(text.stdout)")
     let cheapest = try Haplan.run(words + ["-o", "text"], cwd: directory.url).stdout
     #expect(cheapest.ranges(of: "  etcd\n").count == 3)
     #expect(try Haplan.run(["plan", "--zones", "a", "--fewest-changes"]).status == 2)

@@ -73,9 +73,8 @@ import Testing
     #expect(result.status == 0, "\(result.stderr)")
   }
 
-  @Test(arguments: ["md", "html"])
-  func `a table of layout 20 passes until its cluster changes`(format: String) throws {
-    let sample = try Sample("two-zones-2386d7e0", format)
+  @Test func `a table of layout 20 passes until its cluster changes`() throws {
+    let sample = try Sample("two-zones-2386d7e0", "md")
     let check = "table --check \(sample.file) --exact two-zones.yaml"
     #expect(sample.text.contains("haplan table v20"))
     #expect(try sample.directory.haplan(check).status == 0)

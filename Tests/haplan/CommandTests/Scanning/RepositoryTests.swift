@@ -340,9 +340,10 @@ import Testing
     #expect(result.status == 2 && result.stdout.contains("other/\(name)"))
   }
 
-  @Test func `legacy line endings are accepted`() throws {
+  @Test func `a file with CR line endings fails the scan`() throws {
     let text = Specs.twoMembers.replacing("\n", with: "\r")
-    #expect(try check(beside: "other.yaml", Data(text.utf8)).status == 1)
+    let result = try check(beside: "other.yaml", Data(text.utf8))
+    #expect(result.status == 2 && result.stdout.contains("CR alone"))
   }
 
   @Test(arguments: ["CLUSTER", "Cluster."])

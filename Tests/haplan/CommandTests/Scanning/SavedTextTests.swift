@@ -81,7 +81,7 @@ import Testing
       import base64, hashlib, re, sys
       page = sys.stdin.read()
       code = re.search("<script>(.*)</script>", page, re.S)[1]
-      print(re.search("sha256-([^;]*=)", page)[1], base64.b64encode(hashlib.sha256(code.encode()).digest()).decode())'
+      print(re.search("sha256-([A-Za-z0-9+/=]+)", page)[1], base64.b64encode(hashlib.sha256(code.encode()).digest()).decode())'
       """
     let hashes = try Haplan.shell(script, [Haplan.binary.path]).stdout.split(
       whereSeparator: \.isWhitespace)
