@@ -3,6 +3,8 @@ import Syntax
 
 /// Finds the gates for coordinated leader election that lack their partner or their API.
 struct CoordinationFaults {
+  private static let firstMinorRelease = 31
+
   let view: ClusterView
 
   private var cluster: Cluster { view.cluster }
@@ -11,7 +13,10 @@ struct CoordinationFaults {
   }
 
   var violations: [Violation] {
-    cluster.invocations.compactMap { invocation in
+    // An older release rejects the gate itself, which another rule reports.
+    if let minor = cluster.version?.minor, minor < Self.firstMinorRelease { return [] }
+
+    return cluster.invocations.compactMap { invocation in
       guard invocation.component != .etcd, let span = invocation.coordinatedElectionGate else {
         return nil
       }

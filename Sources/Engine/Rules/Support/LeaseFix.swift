@@ -45,7 +45,9 @@ struct LeaseFix {
     let fields = placement.sections.firstResult {
       $0.value.nestedFields(setting: timings.assignments)
     }
-    if let fields { return "set \(Words.listed(fields)) in \(Words.listed(names))" }
+    if let fields, fields.count == timings.assignments.count {
+      return "set \(Words.listed(fields)) in \(Words.listed(names))"
+    }
 
     let isNew = electors.allSatisfy { $0.place(LeaderElection.Timing.allCases) == nil }
     guard isNew, !placement.sections.contains(where: \.value.hasFields) else {

@@ -136,15 +136,15 @@ private struct Assignment {
   init?(of name: SettingName, at range: Range<Int>, in text: IndentedText) {
     let line = text.line(at: range.lowerBound)
     let before = text.string(text.excerpt(around: range).lowerBound..<range.lowerBound)
+    let rest = text.string(range.upperBound..<text.excerpt(around: range).upperBound)
     guard !Self.isCommentOrSearch(before),
-      let value = Self.value(
-        of: name, before: text.string(range.upperBound..<text.excerpt(around: range).upperBound),
-        nextLine: text.string(ofLine: line + 1))
+      let value = Self.value(of: name, before: rest, nextLine: text.string(ofLine: line + 1))
     else { return nil }
 
     // A flag's value may be a list on the next lines. Any other key without a value is a section, or unset.
     let isUnset = Self.noValues.contains(value) && !name.text.hasSuffix(name.setting.flag)
-    if isUnset { return nil }
+    let isEmptyString = ["\"\"", "''"].contains(rest.filter { !":= \r\n".contains($0) })
+    if isUnset || isEmptyString { return nil }
     literal = value.isEmpty || value.contains { "${<(".contains($0) } ? nil : value
   }
 

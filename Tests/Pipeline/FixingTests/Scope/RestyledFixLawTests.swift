@@ -114,7 +114,7 @@ private var hasPyYAML: Bool {
       .map(\.root)
   }
 
-  private func restyled(_ example: Example, seed: UInt64) throws -> AdvisedFiles {
+  private func restyled(_ example: Example, seed: UInt64, mayShare: Bool) throws -> AdvisedFiles {
     let root = URL(filePath: #filePath).appending(
       path: "../../../../../examples/\(example.directory)"
     )
@@ -132,7 +132,8 @@ private var hasPyYAML: Bool {
       roots.firstIndex { example.kind == nil || $0["kind"]?.text == example.kind })
     let flags = Node(documents(example.flags)[0])
     for list in example.lists {
-      let value = style.random.pick([.shared(flags), .shared(flags), .shared(flags), flags, .empty])
+      let value = style.random.pick(
+        Array(repeating: .shared(flags), count: mayShare ? 3 : 0) + [flags, .empty])
       let keys = (example.prefix + list).split(separator: ".").map(String.init)
       nodes[index] = nodes[index].setting(value, at: keys[...], &style.random)
     }
@@ -142,9 +143,10 @@ private var hasPyYAML: Bool {
 
   @Test(arguments: examples) func `only the timings differ after every fix`(example: Example) throws
   {
-    var fixedCount = 0
-    for seed in UInt64(0)..<8 {
-      let files = try restyled(example, seed: seed)
+    var (sharedFixCount, plainFixCount) = (0, 0)
+    for seed in UInt64(0)..<11 {
+      let mayShare = seed < 8
+      let files = try restyled(example, seed: seed, mayShare: mayShare)
       let text = try files.read(example.file)
       let before = try values(in: files.path(of: example.file))
 
@@ -157,9 +159,12 @@ private var hasPyYAML: Bool {
 
       #expect(after.filter { !isTiming($0) } == before.filter { !isTiming($0) }, comment)
       #expect(Set(after.filter(isTiming)).count == after.count(where: isTiming), comment)
-      if !result.changes.isEmpty, files.faults.isEmpty { fixedCount += 1 }
+      let isFixed = !result.changes.isEmpty && files.faults.isEmpty
+      if isFixed, !mayShare { plainFixCount += 1 }
+      if isFixed, mayShare { sharedFixCount += 1 }
     }
-    // A key of its own is not added to an alias, so kOps gets help instead for most of these.
-    #expect(fixedCount >= (example.directory == "stock/kops" ? 2 : 3))
+    #expect(plainFixCount >= 2)
+    // kubespray's three lists each need another value, so sharing any two of them leaves only help.
+    #expect(sharedFixCount >= 2 || example.directory == "stock/kubespray")
   }
 }

@@ -145,9 +145,11 @@ import Testing
   }
 
   @Test func `the flags of a node that is removed are not listed as fixed`() throws {
+    // A node without settings of its own would be removed first.
+    let others = (1...3).map { "    - name: a\($0)\n      scheduler: {flags: {v: 2}}\n" }.joined()
     try directory.write(
       "c.yaml",
-      "etcd: stacked\ncontrolPlane:\n  nodes:\n    - name: a1\n    - name: a2\n    - name: a3\n"
+      "etcd: stacked\ncontrolPlane:\n  nodes:\n\(others)"
         + "    - name: a4\n      scheduler: {flags: {leader-elect: false}}\n")
     let text = try run("improve", "c.yaml").stdout
     #expect(text.contains("remove the control-plane node a4") && !text.contains("--leader-elect"))

@@ -61,7 +61,7 @@ prints = [tuple(r["partialFingerprints"].values()) for r in run["results"]]
 expect(len(set(prints)) == len(prints), "sarif: fingerprints are not unique")
 expect(all(r["help"]["text"] and r["help"]["markdown"] for r in rules), "sarif: help")
 notes = run["invocations"][0].get("toolExecutionNotifications", [])
-same("sarif problems", [n["message"]["text"] for n in notes], [p[1] for p in problems])
+same("sarif problems", [n["message"]["text"] for n in notes], [p[1].replace("{", "{{").replace("}", "}}") for p in problems])
 expect(run["invocations"][0]["executionSuccessful"] == (not problems), "sarif: successful")
 related = sum(len(f["related"]) for f in report["findings"])
 same("sarif related", [sum(len(r.get("relatedLocations", [])) for r in fresh)], [related])
