@@ -1,3 +1,6 @@
+internal import CheckPipeline
+internal import ClusterModel
+internal import FaultTolerance
 internal import FormatRegistry
 internal import FormatSupport
 internal import OutputSupport
@@ -54,7 +57,7 @@ struct DeclaredValues {
     return unexplained
       + batch.compactMap { proposal in
         let places = shared.filter { proposal.edits($0.anchor) }
-        if places.isEmpty { return nil }
+        if places.isEmpty || movesOnlyHosts(proposal, at: places) { return nil }
 
         let rule = proposal.findings.first?.rule
         let spans =
@@ -66,6 +69,19 @@ struct DeclaredValues {
           return spans.contains { expansion.contains($0, in: node.extent, of: node.span.file) }
         }
         return conflict(of: proposal, at: places, isDeclared: isDeclared)
+      }
+  }
+
+  /// Returns whether a proposal only moves hosts of an inventory whose groups share a `hosts` mapping. A host has the
+  /// same variables in every group.
+  private func movesOnlyHosts(_ proposal: Proposal, at places: [Place]) -> Bool {
+    guard let changes = proposal.topology?.option.changes else { return false }
+
+    let inventories = before.reading.models.flatMap(\.editableDocuments).filter { !$0.isSpec }.map(
+      \.anchor.file)
+    return changes.allSatisfy { if case .move = $0 { true } else { false } }
+      && places.allSatisfy {
+        inventories.contains($0.anchor.span.file) && $0.anchor.keyPath.last == "hosts"
       }
   }
 

@@ -16,9 +16,8 @@ extension Rule {
     if found.isEmpty { return found }
     // These rules check every flag, and one suppression covers a whole command.
     if [.input, .version].contains(about.category) {
-      for index in found.indices {
-        guard let flag = view.flagName(at: found[index].span) else { continue }
-        found[index].risk = Risk("--\(flag)")
+      for (index, flag) in view.flagNames(at: found.map(\.span)).enumerated() {
+        if let flag { found[index].risk = Risk("--\(flag)") }
       }
     }
     assert(
@@ -157,11 +156,15 @@ package final class ClusterView {
       && cluster.isTruncated(invocation)
   }
 
-  /// Returns the name of the flag that is written at `place`, if there is one.
-  fileprivate func flagName(at place: Span) -> String? {
-    cluster.flagSets.lazy.filter { $0.style != .derived }.flatMap(\.flags).first {
-      $0.nameSpan.overlaps(place) || $0.valueSpan.overlaps(place)
-    }?.name
+  /// Returns the name of the flag that is written at each place, if there is one.
+  fileprivate func flagNames(at places: [Span]) -> [String?] {
+    let flags = cluster.flagSets.filter { $0.style != .derived }.flatMap(\.flags)
+    // Most places are exactly a name, so a command with thousands of faulty flags needs no search for each.
+    let names = Dictionary(flags.map { ($0.nameSpan, $0.name) }) { first, _ in first }
+    return places.map { place in
+      names[place]
+        ?? flags.first { $0.nameSpan.overlaps(place) || $0.valueSpan.overlaps(place) }?.name
+    }
   }
 
   /// Returns the input file with this ID, if any.

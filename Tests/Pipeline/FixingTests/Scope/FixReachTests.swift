@@ -1,3 +1,5 @@
+import ClusterModel
+import FaultTolerance
 import Fixing
 import OutputSupport
 import Reports
@@ -17,6 +19,17 @@ import Testing
   @discardableResult private func fix(_ files: AdvisedFiles, within seconds: Int64) -> FixResult {
     files.failoverLimit = seconds
     return files.run(.fix(unsafe: true))
+  }
+
+  @Test func `a host moves although two groups share it`() throws {
+    let hosts = zip(1...3, ["a", "b", "a"]).map { "        n\($0): {zone: \($1)}\n" }.joined()
+    let files = try AdvisedFiles([
+      "hosts.yaml":
+        "all:\n  children:\n    kube_control_plane:\n      hosts: &servers\n\(hosts)    etcd:\n      hosts: *servers\n"
+    ])
+    files.run(.improve(surviving: [], unsafe: false))
+    #expect(try files.assessment.tolerance(against: .domain("zone")).proven == 1)
+    #expect(try files.read("hosts.yaml").contains("hosts: *servers"))
   }
 
   @Test func `the key that has the anchor gets no flags of its aliases`() throws {
