@@ -111,7 +111,7 @@ extension SystemModel {
       cluster.controllerManagers + cluster.schedulers)
     // A dedicated etcd machine is in the failure domains that its member names.
     let dedicated = cluster.etcd.members.filter { member in
-      member.node.map { !cluster.isControlPlaneNode($0) && inventory.nodes[$0] == event } == true
+      member.node.map { inventory.nodes[$0] == event && !cluster.isControlPlaneNode($0) } == true
     }
     let causes =
       dedicated.map { down($0.domains) } + pairs.filter { $0.0 == event }.map(\.1)
