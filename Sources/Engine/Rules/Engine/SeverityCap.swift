@@ -25,6 +25,9 @@ package enum SeverityCap: CaseIterable, Sendable {
   case weakSource
   /// The list of nodes, members or load balancers may be incomplete.
   case incompleteInput
+  /// Only `--etcd-servers-overrides` lists the members of an etcd cluster. No member list can confirm them,
+  /// because haplan takes one for the main cluster's.
+  case listedOverride
   /// The user did not write the value.
   case defaultValue
 
@@ -34,7 +37,9 @@ package enum SeverityCap: CaseIterable, Sendable {
   package var outranksSettings: Bool { self == .incompleteInput || self == .defaultValue }
 
   /// The words that the cap adds to the message.
-  var suffix: String { self == .incompleteInput ? RuleEngine.incompleteInputSuffix : "" }
+  var suffix: String {
+    self == .incompleteInput || self == .listedOverride ? RuleEngine.incompleteInputSuffix : ""
+  }
 
   func applies(to violation: Violation, of rule: RuleMetadata, in view: ClusterView) -> Bool {
     // The result of a requirement has weighed the evidence already.
@@ -65,7 +70,10 @@ package enum SeverityCap: CaseIterable, Sendable {
       // A spec is written for haplan, so it is not a guess even among examples.
       let isSpec = cluster.formats.contains(.haplan) && !cluster.stated.isDescription
       return view.examples.contains(violation.span.file) && !isSpec && !cluster.areNodesConfirmed
-    case .incompleteInput: return violation.basis == .seen
+    case .incompleteInput:
+      return violation.basis == .seen && !Self.concernsListedOverride(violation, in: cluster)
+    case .listedOverride:
+      return violation.basis == .seen && Self.concernsListedOverride(violation, in: cluster)
     case .defaultValue:
       // kind always runs everything on one host, with one load balancer.
       let isInherent = cluster.formats.contains(.kind) && violation.concernsTopology
@@ -83,6 +91,13 @@ package enum SeverityCap: CaseIterable, Sendable {
     // Such a finding takes the place of `etcd-two-members`.
     let leavesTwoMembers = rule.category == .quorum && view.cluster.etcd.voters.count == 2
     return leavesTwoMembers || view.assessment.status(of: .controlPlane) == .down
+  }
+
+  private static func concernsListedOverride(_ violation: Violation, in cluster: Cluster) -> Bool {
+    cluster.etcdClusters.contains { etcd in
+      guard case .namedByEndpoints = etcd.membership else { return false }
+      return etcd.name == violation.subject
+    }
   }
 
   private static func restsOnGuessedCount(
