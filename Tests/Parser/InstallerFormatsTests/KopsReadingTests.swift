@@ -54,6 +54,23 @@ import Testing
         "group InstanceGroup workers workers - 4 9 - [] ?s1",
       ], forbidden: ["problem", "member on each", "gap"]),
     ReadingCase(
+      title: "a mistyped instance group adds no node",
+      input: """
+        apiVersion: kops.k8s.io/v1alpha2
+        kind: Cluster
+        metadata: {name: east.test}
+        spec:
+          etcdClusters:
+          - name: main
+            etcdMembers: [{name: a, instanceGroup: pc-a}]
+        ---
+        apiVersion: kops.k8s.io/v1alpha2
+        kind: InstanceGroup
+        metadata: {name: cp-a}
+        spec: {role: Master, minSize: 1, maxSize: 1, subnets: [s1]}
+        """,
+      expected: [#"node cp-a - 11:18 "cp-a""#], forbidden: ["node pc-a"]),
+    ReadingCase(
       title: "v1alpha3 on GCE",
       input: """
         apiVersion: kops.k8s.io/v1alpha3

@@ -85,10 +85,10 @@ struct KopsReader {
       part.refersTo = identities(of: name?.value)
     }
     for group in groups { KopsGroupReader.read(group, into: &part, facts: facts) }
+    KopsGroupReader.joinMistypedGroup(in: &part)
     facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
-
 }
 
 extension FactReader {

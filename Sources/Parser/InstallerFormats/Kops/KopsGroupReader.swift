@@ -35,6 +35,23 @@ enum KopsGroupReader {
     addMachines(of: group, to: &part)
   }
 
+  /// If one member names no group and one control-plane group has no member, they are the same machine.
+  static func joinMistypedGroup(in part: inout ClusterFragment) {
+    let references = part.members.compactMap(\.node)
+    let defined = Set(part.machineGroups.map(\.name.value))
+    let referenced = Set(references.map(\.value))
+    let dangling = references.filter { !defined.contains($0.value) }
+    let unused = part.machineGroups.filter {
+      $0.role == .controlPlane && !referenced.contains($0.name.value)
+    }
+    guard dangling.count == 1, unused.count == 1 else { return }
+
+    part.nodes.removeAll { $0.group == dangling[0].value }
+    for index in part.nodes.indices where part.nodes[index].group == unused[0].name.value {
+      part.nodes[index].otherAddresses.append(dangling[0])
+    }
+  }
+
   private static func role(of spec: DataNode, facts: FactReader) -> MachineGroup.Role? {
     guard let text = facts.fact(spec["role"], "role") else { return nil }
     if let role = roles[text.value] { return role }
