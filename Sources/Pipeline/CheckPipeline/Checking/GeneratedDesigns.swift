@@ -35,7 +35,7 @@ package struct GeneratedDesigns {
       "the nodes and the etcd members are spread as evenly as possible over \(names.joined(separator: ", or over "))"
     if let zones = zoneLayouts.first(where: Self.mayBeCounts) {
       premise +=
-        " (these are names; to compare numbers of zones, pass \(zones.map { "--zones \($0)" }.joined(separator: " ")))"
+        " (these are zone names; to compare numbers of zones, pass \(zones.map { "--zones \($0)" }.joined(separator: " ")))"
     }
     return [premise]
   }

@@ -50,8 +50,8 @@ import Testing
     #expect(
       try directory.haplan("\(table) --zones 2 --zones 3").stdout.contains(/per zone +3-2 +2-2-1/))
     #expect(
-      try directory.haplan("\(table) --zones 1,2,3").stdout.contains("these are names"))
-    #expect(try !directory.haplan("\(table) --zones x,y").stdout.contains("these are names"))
+      try directory.haplan("\(table) --zones 1,2,3").stdout.contains("zone names"))
+    #expect(try !directory.haplan("\(table) --zones x,y").stdout.contains("zone names"))
     #expect(try directory.haplan("plan --survive '1 zone' --zones 2 --zones 3").status == 2)
   }
 
