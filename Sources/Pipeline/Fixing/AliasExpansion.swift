@@ -22,14 +22,14 @@ struct AliasExpansion {
     state = original.applying(edits)
   }
 
-  /// Returns whether a span of the expanded inputs starts in a range of an original file.
-  func contains(_ span: Span, in range: ClosedRange<Int>, of file: FileID) -> Bool {
-    let path = original.path(file)
-    let moved =
-      positions[path]?.range(after: range.lowerBound..<range.upperBound) ?? range
-      .lowerBound..<range.upperBound
-    return state.path(span.file) == path
-      && (moved.lowerBound...moved.upperBound).contains(Int(span.start))
+  /// Returns whether a span of the expanded inputs starts in a node of an original file.
+  func contains(_ span: Span, in node: DataNode) -> Bool {
+    let path = original.path(node.span.file)
+    guard state.path(span.file) == path else { return false }
+
+    let range = node.extent.lowerBound..<node.extent.upperBound
+    let moved = positions[path]?.range(after: range) ?? range
+    return moved.contains(Int(span.start)) || node.growsAtEnd && span.start == moved.upperBound
   }
 
   /// Returns the fix of a proposal's findings that first writes out some aliases, or `nil` if there is none. A copy of

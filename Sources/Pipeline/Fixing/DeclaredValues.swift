@@ -66,7 +66,7 @@ struct DeclaredValues {
           } ?? topologySpans
         let isDeclared = { (place: Place) in
           let node = place.alias?.node ?? place.anchor
-          return spans.contains { expansion.contains($0, in: node.extent, of: node.span.file) }
+          return spans.contains { expansion.contains($0, in: node) }
         }
         return conflict(of: proposal, at: places, isDeclared: isDeclared)
       }
@@ -151,11 +151,13 @@ extension Proposal {
 extension DataNode {
   /// The offsets at which an edit changes the node. A new entry of a block collection goes at the end of the last
   /// one's line.
-  fileprivate var extent: ClosedRange<Int> {
+  var extent: ClosedRange<Int> {
     let end = Int(span.end)
-    return Int(
-      span.start)...(style == .block && !isAlias ? tree.file.line(at: end).upperBound : end)
+    return Int(span.start)...(growsAtEnd ? tree.file.line(at: end).upperBound : end)
   }
+
+  /// Whether a line that is added after the node can be a part of it.
+  var growsAtEnd: Bool { style == .block && !isAlias }
 
   /// The keys that lead to the node.
   fileprivate var keyPath: [String] {

@@ -198,12 +198,13 @@ struct FixConflict {
         && batch.flatMap(\.findings).contains { $0.stopsComponent && $0.cluster == error.cluster }
     }
 
-    // A fix may turn an error into a milder fault of its kind, as from no health check to one that only connects.
-    // The report after the fix has that warning.
+    // A fix may turn an error into a milder fault of its kind, as from no health check to one that only connects,
+    // or an outage into a slow failover. The report after the fix has that warning.
     func isMilderForm(_ warning: Finding) -> Bool {
-      batch.flatMap(\.findings).contains {
-        $0.severity > warning.severity && $0.category == warning.category
-          && $0.cluster == warning.cluster
+      batch.flatMap(\.findings).contains { fixed in
+        let replacesOutage = fixed.category == .etcdEndpoints && warning.category == .etcdTiming
+        return fixed.severity > warning.severity && fixed.cluster == warning.cluster
+          && (fixed.category == warning.category || replacesOutage)
       }
     }
 

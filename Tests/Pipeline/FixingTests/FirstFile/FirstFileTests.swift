@@ -80,6 +80,21 @@ struct TypedFile {
     applying(Fixer.fix(list, options: options, way: .fix(unsafe: true)) { _ in nil }.changes)
   }
 
+  /// The file after each fix that an editor offers.
+  var quickFixed: [String] {
+    let verifier = FixVerifier(list, reading: reading, options: options)
+    let fixes = findings.flatMap { finding in
+      finding.fixes.compactMap { verifier.verified($0, for: finding) }
+    }
+    return fixes.map { fix in
+      var bytes = Array(text.utf8)
+      for edit in fix.edits.sorted(by: { $0.span.start > $1.span.start }) {
+        bytes.replaceSubrange(edit.span.range, with: edit.replacement.utf8)
+      }
+      return String(decoding: bytes, as: UTF8.self)
+    }
+  }
+
   /// The file after `improve --write`.
   var improved: TypedFile { applying(improvement.changes) }
 

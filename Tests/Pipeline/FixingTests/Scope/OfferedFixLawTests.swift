@@ -116,6 +116,39 @@ import Testing
     #expect(finding.help?.contains(/not fixed automatically: .*node-monitor-period/) == true)
   }
 
+  @Test func `a fix that adds a line after an alias does not let another one change it`() {
+    let file = TypedFile(
+      """
+      apiVersion: kubeadm.k8s.io/v1beta3
+      kind: ClusterConfiguration
+      controllerManager:
+        extraArgs:
+          leader-elect-lease-duration: &period 8s
+          node-monitor-period: *period
+
+      """)
+
+    #expect(!file.quickFixed.isEmpty)
+    for text in file.quickFixed {
+      #expect(text.contains("&period 8s") || text.contains(/monitor-period: "?8s/), "\(text)")
+    }
+  }
+
+  @Test func `a list of one etcd member is completed, although the lease is short`() throws {
+    let files = try AdvisedFiles(
+      """
+      controlPlane:
+        nodes: [192.0.2.1, 192.0.2.2]
+        apiServer: {flags: {etcd-servers: "https://192.0.2.11:2379"}}
+        scheduler: {flags: {\(Self.flags("8s 5s 1s"))}}
+      etcd: {topology: external, members: [192.0.2.11, 192.0.2.12, 192.0.2.13]}
+
+      """)
+    files.run(.fix(unsafe: false))
+
+    #expect(files.faults.map(\.rule) == ["etcd-election-vs-leader-lease"])
+  }
+
   @Test func `a fix is verified against the rules that are not selected`() throws {
     let lines = [
       "count: 3", "controllerManager: {flags: &shared {\(Self.flags("30s 4s 1s"))}}",
