@@ -65,7 +65,7 @@ final class ExaminedFile {
   var isBlankForm: Bool {
     let isScanned = root != nil && !isNamed
     guard isScanned, result.template == nil, !result.isOwnFormat else { return false }
-    return BlankForm.matches(input.file, problems: result.problems)
+    return !file.endsLinesInCR && BlankForm.matches(input.file, problems: result.problems)
   }
 
   /// Parses the file, and marks the result if the file is misencoded, encrypted or a template.
@@ -79,7 +79,9 @@ final class ExaminedFile {
     if let problem = relevantEncodingProblem(given: result) {
       result.problems = [problem]
       // A garbled name could pass for another machine or zone.
-      if FileReading.encodingProblem(in: input.file) != nil { result.parts = [] }
+      if file.endsLinesInCR || FileReading.encodingProblem(in: input.file) != nil {
+        result.parts = []
+      }
     }
 
     // Like a template, an encrypted file needs another step before any component can read it.
@@ -118,7 +120,7 @@ final class ExaminedFile {
     let hasProblems = !result.problems.isEmpty
     guard result.isRecognized || hasProblems, let problem = FileReading.encodingProblem(in: file)
     else { return nil }
-    if hasProblems { return problem }
+    if hasProblems || file.endsLinesInCR { return problem }
 
     // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
     let isYAMLOrJSONConfig = input.outline.hasObjects && Formats.isCertain(input)

@@ -42,9 +42,7 @@ extension FileReading {
     let remedy =
       [".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
       ? "save as CSV UTF-8" : "save it as UTF-8"
-    if ByteSearch.firstIndex(of: 0x0A, in: file.bytes) == nil,
-      let end = ByteSearch.firstIndex(of: 0x0D, in: file.bytes)
-    {
+    if file.endsLinesInCR, let end = ByteSearch.firstIndex(of: 0x0D, in: file.bytes) {
       return InputProblem(
         "the lines end in CR alone; \(remedy), with LF or CRLF line endings", Span(file.id, 0, end))
     }

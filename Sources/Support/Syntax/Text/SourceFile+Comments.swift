@@ -1,7 +1,10 @@
 extension SourceFile {
   /// The file with the text of its comments replaced by spaces, so that no decision can rest on it. Offsets and
-  /// comment markers stay. A file whose name shows no language, such as a paste, is unchanged.
+  /// comment markers stay. A file whose name shows no language, such as a paste, keeps its comments.
   public var withoutComments: SourceFile {
+    // Without line feeds, a comment on the first line would hide the whole file.
+    if endsLinesInCR { return with(bytes.map { $0 == 0x0D ? 0x0A : $0 }).withoutComments }
+
     guard let syntax = CommentSyntax(of: self) else { return self }
     let comments = syntax.comments(in: self)
     guard !comments.isEmpty else { return self }
@@ -18,7 +21,12 @@ extension SourceFile {
         }
       }
     }
-    return SourceFile(
+    return with(code)
+  }
+
+  /// Returns the file with other bytes at the same offsets.
+  private func with(_ code: [UInt8]) -> SourceFile {
+    SourceFile(
       id: id, path: path, bytes: code, variables: variables, sourceMap: sourceMap, origin: origin)
   }
 }

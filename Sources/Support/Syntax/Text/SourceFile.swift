@@ -65,6 +65,12 @@ public final class SourceFile: Sendable {
   /// The same lines, except that the padding of an embedded file is an empty one.
   public var unpaddedLines: LineRanges { bytes.lines(from: textStart) }
 
+  /// Whether the lines end in CR alone, as in classic Mac OS.
+  public var endsLinesInCR: Bool {
+    ByteSearch.firstIndex(of: 0x0A, in: bytes) == nil
+      && ByteSearch.firstIndex(of: 0x0D, in: bytes) != nil
+  }
+
   /// The offset after the byte order mark, or after the padding of an embedded file.
   public var textStart: Int { max(byteOrderMarkLength, ByteSearch.paddingLength(in: bytes)) }
 

@@ -37,6 +37,25 @@ import Testing
       "\(result)")
   }
 
+  @Test(arguments: [
+    ("lab/hosts.ini", hosts), ("lab/hosts.ini", "[all]\na\nb\nc\n" + hosts),
+    ("lab/kind.yaml", "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n"),
+    (
+      "prod/haproxy.cfg",
+      "frontend api\n  bind *:6443\n  default_backend api\nbackend api\n  server a a:6443 check\n"
+    ),
+  ])
+  func `a scan does not pass over a file whose lines end in CR alone`(path: String, text: String)
+    throws
+  {
+    let directory = try TemporaryDirectory()
+    try directory.write("prod/hosts.ini", Self.hosts)
+    try directory.write(path, ("# Managed by Ansible\n" + text).replacing("\n", with: "\r"))
+    let result = try directory.haplan("check -o concise .")
+    #expect(result.status == 2 && result.stdout.contains("\(path):1:1"), "\(result)")
+    #expect(result.stdout.contains("CR alone"), "\(result)")
+  }
+
   @Test func `a stray byte in a comment is harmless`() throws {
     #expect(try check("hosts.ini", "# für Köln\n" + Self.hosts, as: .isoLatin1).status == 0)
   }
