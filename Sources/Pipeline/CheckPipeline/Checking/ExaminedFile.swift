@@ -65,7 +65,12 @@ final class ExaminedFile {
   var isBlankForm: Bool {
     let isScanned = root != nil && !isNamed
     guard isScanned, result.template == nil, !result.isOwnFormat else { return false }
-    return !file.endsLinesInCR && BlankForm.matches(input.file, problems: result.problems)
+    return BlankForm.matches(input.file, problems: result.problems) && !isGarbled
+  }
+
+  /// Whether the encoding or the line endings affect more than the comments.
+  private var isGarbled: Bool {
+    file.endsLinesInCR || FileReading.encodingProblem(in: input.file) != nil
   }
 
   /// Parses the file, and marks the result if the file is misencoded, encrypted or a template.
@@ -79,9 +84,7 @@ final class ExaminedFile {
     if let problem = relevantEncodingProblem(given: result) {
       result.problems = [problem]
       // A garbled name could pass for another machine or zone.
-      if file.endsLinesInCR || FileReading.encodingProblem(in: input.file) != nil {
-        result.parts = []
-      }
+      if isGarbled { result.parts = [] }
     }
 
     // Like a template, an encrypted file needs another step before any component can read it.

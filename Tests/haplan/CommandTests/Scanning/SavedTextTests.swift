@@ -56,6 +56,19 @@ import Testing
     #expect(result.stdout.contains("CR alone"), "\(result)")
   }
 
+  @Test func `a report in another encoding is not taken for a blank form`() throws {
+    let report = """
+      CERTIFICATE   EXPIRES                  RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED
+      apiserver     Jun 12, 2024 14:02 UTC   <invalid>       ca                      no
+      jürgen@a:~$
+      """
+    let directory = try TemporaryDirectory()
+    try directory.write("hosts.ini", Self.hosts)
+    try directory.write("a/check-expiration.txt", try #require(report.data(using: .isoLatin1)))
+    let result = try directory.haplan("check -o concise .")
+    #expect(result.status == 2 && result.stdout.contains("check-expiration.txt:3:"), "\(result)")
+  }
+
   @Test func `a stray byte in a comment is harmless`() throws {
     #expect(try check("hosts.ini", "# für Köln\n" + Self.hosts, as: .isoLatin1).status == 0)
   }
