@@ -27,6 +27,9 @@ package struct SettingMention: Sendable {
   }
   private static let scanner = WordScanner(spellings)
 
+  /// Returns whether a text has the words of any deciding setting.
+  package static func mayOccur(in bytes: [UInt8]) -> Bool { !scanner.scan(bytes).ids.isEmpty }
+
   /// Returns whether another place is in the mention's YAML document.
   package func isInDocument(with other: Span) -> Bool {
     other.file == span.file && document.contains(Int(other.start))
@@ -137,8 +140,13 @@ private struct Assignment {
     let line = text.line(at: range.lowerBound)
     let before = text.string(text.excerpt(around: range).lowerBound..<range.lowerBound)
     let rest = text.string(range.upperBound..<text.excerpt(around: range).upperBound)
-    guard !Self.isCommentOrSearch(before),
-      let value = Self.value(of: name, before: rest, nextLine: text.string(ofLine: line + 1))
+    if Self.isCommentOrSearch(before) { return nil }
+    // An input variable gets its value from elsewhere.
+    if before == "variable \"" {
+      literal = nil
+      return
+    }
+    guard let value = Self.value(of: name, before: rest, nextLine: text.string(ofLine: line + 1))
     else { return nil }
 
     // A flag's value may be a list on the next lines. Any other key without a value is a section, or unset.
@@ -149,7 +157,9 @@ private struct Assignment {
   }
 
   private static func isCommentOrSearch(_ before: String) -> Bool {
-    if before.drop(while: \.isWhitespace).hasPrefix("#") { return true }
+    if ["#", "//", "/*", "* "].contains(where: before.drop(while: \.isWhitespace).hasPrefix) {
+      return true
+    }
 
     let words = KeyTerms.words(of: before)
     let isTaskName =

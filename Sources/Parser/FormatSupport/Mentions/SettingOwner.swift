@@ -24,7 +24,12 @@ struct SettingOwner {
     let line = text.line(at: range.lowerBound)
     let blocks = text.blocks(around: line)
     let before = text.string(text.excerpt(around: range).lowerBound..<range.lowerBound)
-    guard !Self.configuresOtherProgram(blocks, before: before, in: text) else { return nil }
+    // Even a workload, such as a DaemonSet, may edit the static pods of its node.
+    let editsManifest =
+      blocks.last?.lines.contains { text.string(ofLine: $0).hasSubstring("kubernetes/manifests") }
+      == true
+    if Self.installsOtherProgram(blocks, before: before, in: text) { return nil }
+    if !editsManifest, Self.isInOtherObject(blocks, in: text) { return nil }
 
     let setting = name.setting
     if setting.selectsDatastore {
@@ -51,12 +56,8 @@ struct SettingOwner {
     guard !programs.isEmpty else {
       // Only a whole flag of Kubernetes says enough by itself, and then it may be for any of its components.
       guard name.hasWholeFlag, !needsOwnComponent, setting.components != [.etcd] else { return nil }
-      let editsManifest = blocks.last?.lines.contains {
-        text.string(ofLine: $0).hasSubstring("kubernetes/manifests")
-      }
       let isAPIServerFlag = setting == .etcdServers && name.isFlag
-      self.init(
-        components: setting.components, isUnambiguous: editsManifest == true || isAPIServerFlag)
+      self.init(components: setting.components, isUnambiguous: editsManifest || isAPIServerFlag)
       return
     }
 
@@ -72,16 +73,21 @@ struct SettingOwner {
     self.isUnambiguous = isUnambiguous
   }
 
-  /// Returns whether the blocks are part of a workload or of a chart's values.
-  private static func configuresOtherProgram(
+  /// Returns whether the blocks are part of a chart's values, or of a command for a throwaway cluster.
+  private static func installsOtherProgram(
     _ blocks: [IndentedText.Block], before: String, in text: IndentedText
   ) -> Bool {
     let headers = blocks.compactMap(\.header)
     let keys =
       [before] + headers.dropFirst().map { String(text.string(ofLine: $0).prefix { $0 != ":" }) }
     let words = keys.flatMap(IndentedText.names).flatMap(KeyTerms.words).map(\.inLowercase)
-    if words.contains(where: otherInstallers.contains) { return true }
+    return words.contains(where: otherInstallers.contains)
+  }
 
+  /// Returns whether the blocks are part of a workload, or configure a program with a Lease of its own.
+  private static func isInOtherObject(_ blocks: [IndentedText.Block], in text: IndentedText) -> Bool
+  {
+    let headers = blocks.compactMap(\.header)
     let siblings = headers + headers.flatMap(text.linesBefore) + blocks.flatMap(text.children)
     return siblings.contains { line in
       // A Kustomize patch has the kind below `target`.

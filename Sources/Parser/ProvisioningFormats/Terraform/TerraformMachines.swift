@@ -166,12 +166,11 @@ package struct TerraformMachines {
   ) -> ClusterFragment {
     var part = ClusterFragment(format: .terraform, anchor: anchor, isWhole: true)
     let members = etcd?.entries ?? []
-    let hasEtcd = !members.isEmpty || !words.hasDatastore
     var list = HostList(field: controlPlaneNodes.field)
     for (entries, isControlPlane) in [(controlPlaneNodes.entries, true), (members, false)] {
       for var entry in entries {
         entry.isControlPlane = isControlPlane
-        entry.isEtcd = !isControlPlane || members.isEmpty && hasEtcd
+        entry.isEtcd = !isControlPlane || members.isEmpty
         list.append(entry)
       }
     }
@@ -186,12 +185,8 @@ package struct TerraformMachines {
     part.stated.workers = nil
     part.addStatus(of: controlPlaneNodes.rows + (etcd?.rows ?? []))
     if isComplete, !isTool { part.stated.countSource = .name(.terraformResource, at: place) }
-    if hasEtcd {
-      part.etcdAnchor = place
-      part.endpointPolicy = Located(members.isEmpty ? .local : .all, place)
-    } else {
-      part.stated.otherDatastore = Located("another datastore", place)
-    }
+    part.etcdAnchor = place
+    part.endpointPolicy = Located(members.isEmpty ? .local : .all, place)
     if isTool { part.identities = ["terraform/\(place.start)"] }
     // kube-hetzner installs k3s by default.
     if let distribution = words.distribution ?? (isTool ? .k3s : nil) {

@@ -229,8 +229,6 @@ struct TerraformWords {
   private(set) var usesProxmox = false
   /// Whether `server` means a control-plane node, as it does in k3s and RKE2.
   private(set) var callsNodesServers = false
-  /// Whether k3s is given an external database.
-  private(set) var hasDatastore = false
 
   static let balancerTypes: Signature = .any(
     "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
@@ -258,7 +256,6 @@ struct TerraformWords {
     let hasServers = hasK3s || has("rke2")
     distribution = has("rke2") ? .rke2 : hasK3s ? .k3s : has("talos") ? .talos : nil
     callsNodesServers = hasServers && has("agent_")
-    hasDatastore = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
   }
 
   /// Returns whether any of the files mentions Kubernetes or one of its distributions.

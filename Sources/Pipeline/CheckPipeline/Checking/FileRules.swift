@@ -1,6 +1,7 @@
 internal import ClusterAssembly
 internal import FormatRegistry
 internal import FormatSupport
+internal import InputLoading
 internal import Syntax
 
 /// What becomes of an input file, with the reason that the user is given.
@@ -31,7 +32,7 @@ enum FileRules {
 
   /// The first rule that applies decides. Those that need no parsing come first.
   static let all: [Rule] = [
-    unreadableConfig, binaryFile, savedReport, dashboard, vagrantfile,
+    program, unreadableConfig, binaryFile, savedReport, dashboard,
     namedTemplate, scannedTemplate, recognizedFormat, pastedError, namedFile,
   ]
 
@@ -41,6 +42,13 @@ enum FileRules {
       if let decision = rule(file) { return decision }
     }
     return .parsed(.unrelated)
+  }
+
+  /// Takes no facts from a program in a scan, such as a Vagrantfile, because its commands and counts cannot be
+  /// trusted. It is still searched for deciding settings.
+  private static func program(_ file: ExaminedFile) -> FileDecision? {
+    guard !file.isNamed, SourceCodeDetector.isProgram(file.file.name) else { return nil }
+    return .notEvaluated(reason: UnsupportedConfig.reason(for: file.input))
   }
 
   /// Reports an unreadable file that was named or is clearly config, so that a few invalid bytes
@@ -67,13 +75,6 @@ enum FileRules {
     guard !file.isNamed, file.input.looksLikeJSON else { return nil }
     let isDashboard = file.input.outline.contains { $0.has("panels") && $0.has("schemaVersion") }
     return isDashboard ? .ignored : nil
-  }
-
-  /// Skips a Vagrantfile in a scan. It is a Ruby program, so its commands and counts cannot
-  /// be trusted.
-  private static func vagrantfile(_ file: ExaminedFile) -> FileDecision? {
-    guard !file.isNamed, file.file.name == "Vagrantfile" else { return nil }
-    return .notEvaluated(reason: UnsupportedConfig.reason(for: file.input))
   }
 
   /// Rejects a named template or encrypted file with that one problem, because any other may disappear

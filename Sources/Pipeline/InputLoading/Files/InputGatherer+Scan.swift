@@ -49,9 +49,11 @@ extension InputGatherer {
     }
   }
 
-  /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
+  /// Scans a directory recursively. `copy` is set if the whole directory is a backup, and `isInProject` if it
+  /// is part of a project for a tool such as Pulumi.
   mutating func scan(
-    _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
+    _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil,
+    isInProject: Bool = false
   ) {
     guard var entries = entries(of: directory, depth: depth) else { return }
     if depth > 0, isLinkedWorktree(directory, entries) { return }
@@ -76,16 +78,13 @@ extension InputGatherer {
     let kinds = entries.map { entry in
       entry.kind ?? tree.kind(of: prefix + entry.name, followingLinks: false)
     }
-    let backups = BackupDetector(directory: directory, names: entries.map(\.name), kinds: kinds)
+    let names = entries.map(\.name)
+    let isInProject = isInProject || SourceCodeDetector.isProject(directory, names: names)
+    let backups = BackupDetector(directory: directory, names: names, kinds: kinds)
     for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
-      // A certificate or a Vagrantfile is listed so that it can be named as unused.
-      if kind == .file, SourceCodeDetector.isName(name), !name.hasSuffix(".crt"),
-        name != "Vagrantfile", !isServerList(prefix + name)
-      {
-        continue
-      }
       let path = prefix + name
+      if kind == .file, isSkippedCode(name, at: path, isInProject: isInProject) { continue }
       if !overridesExclude, let configuration,
         configuration.excludes(finder.absolute(path), isDirectory: entry.kind == .directory)
       {
@@ -109,7 +108,8 @@ extension InputGatherer {
         scan(
           path, root: root, depth: depth + 1, ignores: ignores,
           copy: copy
-            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isCopyIfNameInUse: true) : nil))
+            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isCopyIfNameInUse: true) : nil),
+          isInProject: isInProject)
       case .file: visit(path, name, root: root, ignores, copy)
       case .link where tree.kind(of: path) == .file:
         visit(path, name, root: root, ignores, copy, isLink: true)
@@ -190,6 +190,18 @@ extension InputGatherer {
       || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
   }
 
+  /// Returns whether a file is source code or a related file that cannot affect a cluster.
+  private func isSkippedCode(_ name: String, at path: String, isInProject: Bool) -> Bool {
+    guard SourceCodeDetector.isName(name) else { return false }
+    // A certificate or a Vagrantfile is listed so that it can be named as unused.
+    if name.hasSuffix(".crt") || name == "Vagrantfile" || isServerList(path) { return false }
+
+    guard SourceCodeDetector.mayDeploy(name, isInProject: isInProject),
+      let bytes = try? tree.read(path, limit: 1 << 20)
+    else { return true }
+    return !SettingMention.mayOccur(in: TextEncoding.utf8(bytes))
+  }
+
   private func isServerList(_ path: String) -> Bool {
     guard [".csv", ".tsv"].contains(where: path.inLowercase.hasSuffix),
       let bytes = try? tree.read(path, limit: 1 << 22)
@@ -213,7 +225,8 @@ extension InputGatherer {
       if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
         list.unreadableInScan.append((path, reason))
       }
-      let isCode = name != "Vagrantfile" && SourceCodeDetector.isSourceCode(name, bytes)
+      let isCode =
+        !SourceCodeDetector.isProgram(name) && SourceCodeDetector.isSourceCode(name, bytes)
       if isBinary || isCode { return }
       if bytes.count > ScriptLimit.maxWords,
         ScriptLimit.isExceeded(

@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Detects source code and related files. A scan skips them, even if their string literals contain
-/// config. Shell scripts are not skipped, because they install control planes.
+/// Detects source code and related files. A scan takes no facts from them, even if their string literals contain
+/// config. Shell scripts are read, because they install control planes.
 package enum SourceCodeDetector {
   /// The file extensions of source code, build artifacts and binary data.
   private static let fileExtensions = Set(
@@ -30,6 +30,37 @@ package enum SourceCodeDetector {
     let parts = name.fields(at: ".", keepsEmpty: true)
     return extensionlessNames.contains(parts[0])
       || parts.count > 1 && fileExtensions.contains(Substring(parts[parts.count - 1].inLowercase))
+  }
+
+  /// The extensions and names of the files of task runners and configuration languages.
+  private static let deploymentLanguages = Set(
+    "makefile gnumakefile justfile mk just nix pp jsonnet libsonnet cue dhall hcl bicep ps1".fields(
+      at: " "))
+  /// The extensions of the general-purpose languages in which Pulumi, CDK and Chef projects are written.
+  private static let projectLanguages = Set("ts js mjs py go cs java rb".fields(at: " "))
+  private static let projectFiles: Set = [
+    "Pulumi.yaml", "Pulumi.yml", "cdk.json", "cdktf.json", "metadata.rb",
+  ]
+  private static let projectDirectories: Set = [
+    "pulumi", "cdk", "cdktf", "chef", "cookbooks", "infra", "infrastructure", "deploy", "provision",
+  ]
+
+  /// Returns whether a directory is the top of such a project. Reading the code of every application would slow a scan down.
+  static func isProject(_ directory: String, names: [String]) -> Bool {
+    projectDirectories.contains(PathName.base(directory))
+      || names.contains(where: projectFiles.contains)
+  }
+
+  /// Returns whether source code may set up machines. `isInProject` is set below a directory that `isProject`.
+  static func mayDeploy(_ name: String, isInProject: Bool) -> Bool {
+    let language = name.inLowercase.fields(at: ".").last ?? ""
+    return deploymentLanguages.contains(language)
+      || isInProject && projectLanguages.contains(language)
+  }
+
+  /// Returns whether a file that a scan has kept is a program, which no format can read.
+  package static func isProgram(_ name: String) -> Bool {
+    name == "Vagrantfile" || isName(name) && mayDeploy(name, isInProject: true)
   }
 
   /// The file extensions of config, documentation and shell scripts.
