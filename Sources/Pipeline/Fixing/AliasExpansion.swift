@@ -59,7 +59,8 @@ struct AliasExpansion {
 
     let names = aliases.map { "`\($0.node.tree.file.text($0.node.span))`" }.uniqued
     fix.edits = edits
-    fix.steps.append("write out \(Words.listed(names))")
+    fix.steps.append(
+      "replace \(Words.listed(names)) with \(names.count == 1 ? "its value" : "their values")")
     return fix
   }
 

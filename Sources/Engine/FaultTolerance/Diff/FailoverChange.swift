@@ -31,6 +31,7 @@ package struct FailoverChange {
     if let (was, now) = Self.reduction(of: .renewDeadline, from: old, to: new) {
       tradeOffs.append(
         "a leading controller restarts if it cannot reach the API for \(now) (was \(was))")
+      if let effect = newCluster.manager.effectOfLostLease { tradeOffs.append(effect) }
     }
     if let (was, now) = Self.reduction(of: .retryPeriod, from: old, to: new) {
       tradeOffs.append("each leader writes its lease every \(now) (was \(was))")

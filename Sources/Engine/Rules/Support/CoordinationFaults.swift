@@ -76,7 +76,9 @@ struct CoordinationFaults {
     let mayHaveMoreFlags = layers.contains { $0.style.isCommand && $0.absence != .isDefault }
     let hasConfig =
       !layers.isEmpty || cluster.formats == [.haplan]
-      || cluster.stated.flagSections.contains { $0.value.component == .apiServer }
+      || cluster.stated.flagSections.contains {
+        $0.value.isEditable && $0.value.component == .apiServer
+      }
     return hasConfig && !mayHaveMoreFlags
   }
 }

@@ -19,11 +19,11 @@ struct FlagPlacement {
   private let isInstalled: Bool
   private var cluster: Cluster { view.cluster }
 
-  /// The sections of the input's configs that take any of the flags.
+  /// The editable sections of the input's configs that take any of the flags.
   var sections: [Located<FlagSection>] {
     guard isInstalled else { return [] }
     return cluster.stated.flagSections.filter { section in
-      components.contains(section.value.component)
+      section.value.isEditable && components.contains(section.value.component)
         && flags.contains { section.value.takes($0.name) }
     }.uniqued
   }

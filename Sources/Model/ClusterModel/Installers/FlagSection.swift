@@ -29,6 +29,8 @@ public struct FlagSection: Sendable, Hashable {
   public internal(set) var documentKind: String?
   /// The keys of a list of patches, if the section goes into a new patch there.
   public internal(set) var patchList: [String]?
+  /// Whether a fix can add flags. The help shows the lines for any other section.
+  public internal(set) var isEditable = true
 
   init(
     of component: Component, at keys: [String], form: Form, format: FormatName, place: String,

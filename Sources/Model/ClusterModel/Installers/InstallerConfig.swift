@@ -104,6 +104,24 @@ extension InstallerConfig {
     }
   }
 
+  /// Returns the inventory variables from which a playbook generates the servers' arguments and config.yaml. The
+  /// `passing` components have arguments already, which would replace their lists in the config.
+  public static func serverPlaybook(
+    argumentVariable: String?, passing: Set<Component>, configVariable: String?
+  ) -> InstallerConfig {
+    InstallerConfig(
+      k3s.sections.compactMap { original in
+        let usesArguments = configVariable == nil || passing.contains(original.component)
+        guard let variable = usesArguments ? argumentVariable : configVariable else { return nil }
+
+        var section = original
+        section.place = "the inventory's `\(variable)`"
+        section.isEditable = false
+        if usesArguments { section.form = .repeatedArgument }
+        return section
+      })
+  }
+
   /// The cluster.yml of RKE.
   public static let rke = InstallerConfig(.rke, in: "cluster.yml", form: .mapping) {
     [

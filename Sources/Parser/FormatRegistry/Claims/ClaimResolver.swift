@@ -288,8 +288,9 @@ struct ClaimResolver {
         (part.format.has(.listsHosts) || part.format == .rke) && part.stated.installer == nil
       if part.isLive || (statesNodes && !isPlainList) { return true }
 
-      // These keys mean something only to Ansible or RKE.
+      // These keys mean something only to Talos, Ansible or RKE.
       return switch part.format {
+      case .talos: allDocuments.contains { $0["machine"]?["type"] != nil }
       case .ansibleInventory:
         keys.contains { $0.hasPrefix("ansible_") || ["children", "vars"].contains($0) }
       case .rke:

@@ -202,7 +202,7 @@ extension KubesprayReader {
       set.machines == .all && set.style != .derived
         && (set.component != .etcd || part.topology?.value == .stacked)
     }.map { set in
-      set.format == .kubeadm && config.unchecked == nil
+      (set.format == .kubeadm || set.component.electsLeader) && config.unchecked == nil
         ? set : set.withAbsence(.isUnknown("the servers may be started with additional flags"))
     }
   }

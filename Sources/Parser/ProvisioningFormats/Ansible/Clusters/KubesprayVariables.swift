@@ -73,31 +73,55 @@ extension KubesprayReader {
     part.kubernetesVersion = ["k3s_version", "k3s_release_version", "rke2_version"]
       .compactMap { [self] in clusterVariable($0)?.text }
       .first { KubernetesVersion.parse($0.value) != nil }
-    var parts: [ClusterFragment?] = []
-    for variable in Self.flags.compactMap(clusterVariable) {
+
+    let arguments = Self.ownFlagSets(in: serverCommands)
+    // A repeatable argument replaces the whole list in the config.
+    let passed = Set(arguments.map(\.component))
+    let configured = Self.ownFlagSets(in: serverConfigs).filter { !passed.contains($0.component) }
+    for set in arguments + configured {
+      // The search for unread settings finds any other place that sets the lease timings.
+      let absence: FlagSet.Absence =
+        set.component.electsLeader
+        ? set.absence : .isUnknown("the servers may be started with additional flags")
+      part.add(set.flags, of: set.component, .derived, at: set.anchor, absence: absence)
+    }
+
+    // k3s-io/k3s-ansible has this variable even if the inventory does not set it.
+    let defaultConfig = clusterVariable("api_endpoint") == nil ? nil : Self.configVariables[0]
+    let config = InstallerConfig.serverPlaybook(
+      argumentVariable: Self.flags.first { clusterVariable($0) != nil }, passing: passed,
+      configVariable: Self.configVariables.first { clusterVariable($0) != nil } ?? defaultConfig)
+    part.addFlagSections(of: config, in: part.anchor)
+  }
+
+  private var serverCommands: [ClusterFragment] {
+    Self.flags.compactMap(clusterVariable).compactMap { variable in
       var text = MappedText(anchor: variable.nameSpan)
       text.append("k3s server ".utf8, from: variable.nameSpan)
       text.append(self.text(of: variable))
-      guard let words = ShellScript(text).commands.first?.words else { continue }
+      guard let words = ShellScript(text).commands.first?.words else { return nil }
+
       let file = variables.file(of: variable) ?? facts.file
-      parts.append(K3sCommand(words)?.part(in: FormatInput(parsing: file)))
+      return K3sCommand(words)?.part(in: FormatInput(parsing: file))
     }
-    for variable in Self.configVariables.compactMap(clusterVariable) {
+  }
+
+  private var serverConfigs: [ClusterFragment] {
+    Self.configVariables.compactMap(clusterVariable).compactMap { variable in
       let file = variables.file(of: variable) ?? facts.file
       let root =
         variable.collection ?? YAMLParser.parse(text(of: variable), in: file).documents.first?.root
-      guard let root, root.kind == .mapping else { continue }
+      guard let root, root.kind == .mapping else { return nil }
+
       let layers = K3sLayers(layers: [.init(file: file, document: root)])
       var reader = K3sReader(file: file, layers: layers, server: variable.nameSpan)
-      parts.append(reader.part())
+      return reader.part()
     }
-    for set in parts.compactMap(\.self).flatMap(\.flagSets) {
-      // Skip flag sets that contain only the distribution's defaults.
-      guard set.flags.contains(where: { $0.valueSpan != set.anchor }) else { continue }
-      part.add(
-        set.flags, of: set.component, .derived, at: set.anchor,
-        absence: .isUnknown("the servers may be started with additional flags"))
-    }
+  }
+
+  /// Returns the flag sets that have more than the distribution's defaults.
+  private static func ownFlagSets(in parts: [ClusterFragment]) -> [FlagSet] {
+    parts.flatMap(\.flagSets).filter { set in set.flags.contains { $0.valueSpan != set.anchor } }
   }
 
   private func text(of variable: InventoryVariable) -> MappedText {
