@@ -40,6 +40,22 @@ import Testing
     )
   }
 
+  @Test func `a long coordinator lease is shortened before the gate is removed`() throws {
+    let timings = ["coordinated-leadership-lease-duration: 60s"]
+    let assessment = try check(
+      apiServer: [Self.gate, Self.api] + timings, controllers: [Self.gate]
+    )
+    .assessment
+    func flags(toMeet seconds: Int64) -> [[FlagAssignment]]? {
+      WayOut(toMeet: seconds * LeaseTimings.second, in: assessment.failover)?.prerequisites.map(
+        \.flags)
+    }
+
+    #expect(flags(toMeet: 45) == [[FlagAssignment("coordinated-leadership-lease-duration", "15s")]])
+    // The ballot and the coordinator's checks alone take 15 s.
+    #expect(flags(toMeet: 15) == [[]])
+  }
+
   /// `measured` is the slowest takeover after a node with the leader and the coordinator was frozen.
   @Test(arguments: [
     ([String](), 33.7),

@@ -31,6 +31,8 @@ import Testing
   private static let script =
     "echo --\(lease)=90s >> /var/snap/microk8s/current/args/kube-scheduler\n"
 
+  private static let program = "const args = ['--kube-scheduler-arg=\(lease)=90s'];\n"
+
   private static func beside(_ files: [String: String], _ path: String, _ text: String) -> [String:
     String]
   {
@@ -78,6 +80,31 @@ import Testing
       ".github/workflows/deploy.yml",
       "steps:\n  - run: kops edit cluster --set spec.kubeScheduler.leaderElection.leaderElectLeaseDuration=2m\n",
       says: ".github/workflows/deploy.yml:2 sets the scheduler's lease"),
+    unread(
+      "Makefile", "join:\n\tk3sup join --k3s-extra-args '--kube-scheduler-arg=\(lease)=90s'\n",
+      says: "Makefile:2 sets the scheduler's lease"),
+    unread(
+      "nixos/node.nix", "{\n  services.kubernetes.scheduler.extraOpts = \"--\(lease)=90s\";\n}\n",
+      says: "nixos/node.nix:2 sets the scheduler's lease"),
+    unread(
+      "site/node.pp",
+      "class { 'kubernetes':\n  scheduler_extra_arguments => ['\(lease): 90s'],\n}\n",
+      says: "site/node.pp:2 sets the scheduler's lease"),
+    unread(
+      "tuner.yaml",
+      "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: tuner}\nspec:\n  command:\n"
+        + "    - sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-scheduler.yaml\n",
+      says: "tuner.yaml:6 sets the scheduler's leader election"),
+    Row(
+      "a Pulumi program",
+      beside(beside(kubeadm, "infra/Pulumi.yaml", "name: infra\n"), "infra/src/index.ts", program),
+      flags: limit, exits: 1, says: "Not read infra/src/index.ts:1 sets the scheduler's lease"),
+    Row(
+      "a Terraform variable",
+      [
+        "variables.tf": "variable \"k3s_version\" {}\nvariable \"datastore_endpoint\" {}\n"
+          + "variable \"master_nodes_count\" { default = 2 }\n"
+      ], exits: 0, says: "Not read variables.tf:2 sets the servers' datastore"),
     Row("the datastore", k3s, exits: 0, says: "Not read site.yml:4 sets the servers' datastore"),
     Row("no limit", beside(kubeadm, "tune.sh", script), exits: 0, says: "? shop:"),
   ])
@@ -86,6 +113,9 @@ import Testing
   @Test(arguments: [
     harmless("comment.sh", "# " + script),
     harmless("README.md", script),
+    harmless("app/index.ts", program),
+    harmless("node.jsonnet", "// " + program),
+    harmless("Makefile", "run:\n\tgo run ./cmd/operator --\(lease)=90s\n"),
     harmless("examples/tune.sh", script),
     harmless("roles/acme.kubernetes/tasks/tune.sh", script),
     harmless("default.sh", script.replacing("90s", with: "15s")),
@@ -177,6 +207,28 @@ import Testing
       exits: 1, says: "error[etcd-two-members]"),
   ])
   func `one line settles it`(row: Row) throws { try row.check() }
+
+  @Test func `the step asks for every timing that the failover time lacks`() throws {
+    let config = "scheduler: {extraArgs: [{name: config, value: /etc/scheduler.yaml}]}\n"
+    var files = Self.beside(Self.kubeadm, "tune.sh", Self.script)
+    files["kubeadm.yaml"]? += config
+    let result = try TemporaryDirectory(files: files).haplan("check -o json \(Self.limit) .")
+    let line =
+      "{leader-elect: BOOL, \(Self.lease): DURATION, leader-elect-renew-deadline: DURATION, "
+      + "leader-elect-retry-period: DURATION}"
+    #expect(result.stdout.contains(line), "\(result)")
+  }
+
+  @Test func `the help for a stated lease points to the file that sets it`() throws {
+    let entry = Self.declaring(
+      "flags: {scheduler: {\(Self.lease): 90s}}", paths: "hosts.ini, kubeadm.yaml")
+    let files = Self.beside(
+      Self.beside(Self.kubeadm, "tune.sh", Self.script), ".haplan.yaml", entry)
+    try Row(
+      "a long lease", files, flags: Self.limit, exits: 1,
+      says: "in the file that sets the lease now, and then update `flags` in .haplan.yaml"
+    ).check()
+  }
 
   private static func controlPlane(_ kind: String, _ lines: String) -> [String: String] {
     [

@@ -13,6 +13,8 @@ enum Speedup: CaseIterable {
   case localMember
   /// etcd runs with its own default timings, instead of longer ones.
   case defaultEtcdTimings
+  /// The API servers compete to be the coordinator with the default timings, instead of longer ones.
+  case defaultCoordinatorTimings
   /// The controller manager and the scheduler elect their leaders themselves.
   case uncoordinatedElection
 
@@ -26,6 +28,9 @@ enum Speedup: CaseIterable {
     case .exemptLeases: return !model.cluster.failOpenWebhooks(delaying: .leases).isEmpty
     case .localAPIServer: return !model.componentsUsingEndpoint.isEmpty
     case .localMember: return model.listsSeveralMembers
+    case .defaultCoordinatorTimings:
+      return !model.coordinatedComponents.isEmpty
+        && model.coordinatorTimings?.contains { $0.lease > LeaseTimings.standard.lease } == true
     case .uncoordinatedElection: return !model.coordinatedComponents.isEmpty
     case .defaultEtcdTimings:
       return (model.cluster.longestElectionTimeout ?? 0) > EtcdTiming.defaultElectionTimeout
@@ -39,7 +44,7 @@ enum Speedup: CaseIterable {
     case .localMember: model.listsSeveralMembers = false
     case .uncoordinatedElection: model.coordinatedComponents = []
     case .defaultEtcdTimings: model.elections = [ElectionTiming(.etcd)]
-    case .closedConnections, .exemptLeases: break
+    case .closedConnections, .exemptLeases, .defaultCoordinatorTimings: break
     }
   }
 }
@@ -111,6 +116,7 @@ package struct WayOut {
     case .exemptLeases: Step(imperative: "exempt leases in kube-system from admission webhooks")
     case .localAPIServer: localAPIServerStep
     case .localMember: localMemberStep
+    case .defaultCoordinatorTimings: coordinatorTimingsStep
     case .uncoordinatedElection:
       Step(imperative: "remove \(CoordinatedElection.gate) from the controllers' --feature-gates")
     case .defaultEtcdTimings: etcdTimingsStep
@@ -131,10 +137,8 @@ package struct WayOut {
   }
 
   private var localMemberStep: Step {
-    if model.guesses.contains(.oneListedMember),
-      let gap = EvidenceGap(.oneListedMember, in: cluster)
-    {
-      return Step(imperative: gap.step)
+    if model.guesses.contains(.oneListedMember) {
+      return Step(imperative: "add the file that sets the value of --etcd-servers")
     }
     guard cluster.hasMemberBesideEachAPIServer else {
       return Step(
@@ -158,6 +162,17 @@ package struct WayOut {
       imperative: "list only the local member in --etcd-servers", flags: flags,
       components: [.apiServer],
       risk: EtcdServers.riskOfLoopback)
+  }
+
+  private var coordinatorTimingsStep: Step {
+    let servers = cluster.invocations(of: .apiServer)
+    let flags = LeaderElection.Timing.allCases.map {
+      FlagAssignment($0.flag(of: .apiServer), GoDuration.format($0.standard))
+    }
+    return Step(
+      imperative: "set the API servers' --coordinated-leadership-* timings to their defaults",
+      flags: flags.filter { flag in servers.contains { $0.flag(flag.name) != nil } },
+      components: [.apiServer], risk: "the coordinator then changes after a shorter outage of etcd")
   }
 
   private var etcdTimingsStep: Step {

@@ -86,13 +86,16 @@ extension Assessment {
     guard cluster.stated.requirements?.controllerTakeover != nil else { return assumptions }
 
     if failover.guesses.contains(.oneListedMember) { assumptions.append(.oneListedMember) }
-    assumptions += Component.electing.compactMap(assumedDefaultTimings).uniqued
+    // An unread timing leaves the failover time unknown, so nothing is assumed about the others yet.
+    if !cluster.stated.unreadSettings.contains(where: \.component.electsLeader) {
+      assumptions += Component.electing.compactMap(assumedDefaultTimings).uniqued
+    }
     if cluster.managingTool == .talos { assumptions.append(.kubePrismStaysLocal) }
     return assumptions
   }
 
   /// Returns the assumption behind a component's default timings, if something that haplan cannot read may set others.
-  func assumedDefaultTimings(of component: Component) -> Assumption? {
+  package func assumedDefaultTimings(of component: Component) -> Assumption? {
     let replicas = cluster.invocations(of: component)
     let areShown =
       !replicas.isEmpty

@@ -14,7 +14,9 @@ extension Assessment {
   /// of machines that can then fail. Either the nodes use local proxies, or the input shows every
   /// load balancer. `nil` if the figures already cover client access, or if neither assumption helps.
   package var assumedClientAccess: (assumption: Assumption, machines: Int)? {
-    guard !coversClientAccess, let machines = tolerance(against: .machine).proven else {
+    guard !coversClientAccess, doubtfulHolder == nil,
+      let machines = tolerance(against: .machine).proven
+    else {
       return nil
     }
     if entryPoint.kind == .nodeLocal { return (.localProxies, machines) }

@@ -104,7 +104,8 @@ extension Assessment {
 
   /// Whether the figures include the path from clients to the API servers.
   package var coversClientAccess: Bool {
-    if case .open = model.clientPath { foundBalancersSuffice } else { true }
+    guard doubtfulHolder == nil else { return false }
+    return if case .open = model.clientPath { foundBalancersSuffice } else { true }
   }
 
   /// Returns the machines and load balancers that have no failure domain of this type.

@@ -1,6 +1,16 @@
 package import ClusterModel
 package import Syntax
 
+/// The input that an unproven requirement lacks. `NextSteps` chooses the step that provides it.
+package enum Need: Sendable {
+  case topic(MissingFact.Topic)
+  case fact(MissingFact)
+  /// The values that run, of the settings that decide the failover time.
+  case timings
+  /// An edit to config that is ambiguous as it is written, as an imperative.
+  case edit(String)
+}
+
 /// A guess or a missing fact that keeps some requirements from being met.
 ///
 /// Only a documented default, or a pessimistic assumption under which the real cluster can only do better,
@@ -24,18 +34,13 @@ package struct EvidenceGap: Sendable {
   let reach: Reach
   /// The cause, as a clause.
   package let reason: String
-  /// The imperative that closes the gap.
-  package let step: String
+  package let need: Need
   package var span: Span?
-  /// The kind of the missing fact, if the user can provide it like any other of that kind.
-  package var topic: MissingFact.Topic?
-
-  private static let inConfig = "under `clusters` in .haplan.yaml"
 }
 
 extension EvidenceGap {
   /// Creates the gap that an assumption leaves: the requirements that it keeps unproven (`reach`),
-  /// and the user's remedy (`step`). Returns `nil` if a requirement may safely rest on the
+  /// and the input that closes it (`need`). Returns `nil` if a requirement may safely rest on the
   /// assumption.
   init?(_ assumption: Assumption, in cluster: Cluster) {
     let isSpec = cluster.formats.contains(.haplan)
@@ -51,6 +56,7 @@ extension EvidenceGap {
     case .allEtcdEndpoints where isSpec, .noLocalEtcdMember where isSpec,
       .noLocalAPIServer where isSpec, .sharedAddress where cluster.listsBalancers:
       return nil
+    case .everyNodeHoldsVIP where cluster.stated.declaration?.coversBalancers == true: return nil
     // Every other pairing gives the same result.
     case .backendsAreAPIServers where cluster.hasOneBackendForEachUnaddressedNode,
       .sameOrder where cluster.hasInterchangeableMachines:
@@ -68,69 +74,57 @@ extension EvidenceGap {
     // The Ansible group's name and the playbooks that run on it both indicate the control plane.
     case .installedOnGroups(_, areNamed: true): return nil
 
-    case .installedOnGroups(_, areNamed: false):
-      (reach, step) = (.topology, "set `control-plane-group` \(Self.inConfig)")
+    case .installedOnGroups(_, areNamed: false): (reach, need) = (.topology, .topic(.nodeCount))
     // One more machine never hurts, unless it shares a failure domain with others.
-    case .nodesFound: (reach, step) = (.domains, "set `control-planes: found` \(Self.inConfig)")
-    case .membersFound: (reach, step) = (.domains, "add the output of `etcdctl member list`")
+    case .nodesFound: (reach, need) = (.domains, .topic(.nodeCount))
+    case .membersFound: (reach, need) = (.domains, .topic(.members))
+    case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers, .sharedConfig:
+      (reach, need) = (.topology, .topic(.etcdEndpoints))
+    case .oneListedMember: (reach, need) = (.slowerTakeover, .topic(.etcdEndpoints))
+    case .sharedAddress, .everyNodeHoldsVIP, .taskRuns:
+      (reach, need) = (.clientAccess, .topic(.vip))
+    case .sameLeaseTimings, .timingsNotPatched, .upstreamTimings:
+      (reach, need) = (.takeover, .timings)
+
     case .evenSpread(let level, ofNamedMachines: true):
-      (reach, step) = (.domain(level), "give each named machine its own `\(level)`")
+      (reach, need) = (.domain(level), .edit("give each named machine its own `\(level)`"))
     case .keysAreZones, .sameOrder, .groupIsDomain, .variableIsDomain:
-      (reach, step) = (.domains, "give each machine its own `zone`, or other failure domain")
+      (reach, need) = (.domains, .edit("give each machine its own `zone`, or other failure domain"))
     case .keyIsControlPlane, .rolesFromNames:
-      (reach, step) = (.topology, "give each machine a `role`")
+      (reach, need) = (.topology, .edit("give each machine a `role`"))
     case .sameMachines, .membersOnNodes, .countedInOrder, .endpointsInOrder, .backendsAreAPIServers,
       .etcdNetwork:
-      (reach, step) = (
-        .topology, "list the nodes and the etcd members with all their addresses in a spec"
+      (reach, need) = (
+        .topology, .edit("list the nodes and the etcd members with all their addresses in a spec")
       )
-    case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers, .sharedConfig:
-      (reach, step) = (.topology, "add the manifest or unit of each node's kube-apiserver")
-    case .noLocalAPIServer: (reach, step) = (.topology, "set `connectsTo` in a spec")
+    case .noLocalAPIServer: (reach, need) = (.topology, .edit("set `connectsTo` in a spec"))
     case .configuresHosts:
-      (reach, step) = (.topology, "list both files as one entry \(Self.inConfig)")
-    case .sharedAddress, .everyNodeHoldsVIP, .taskRuns:
-      (reach, step) = (
-        .clientAccess, "declare the VIP and its holders as `load-balancers` \(Self.inConfig)"
+      (reach, need) = (
+        .topology, .edit("list both files as one entry under `clusters` in .haplan.yaml")
       )
     case .forwardedEndpoint:
-      (reach, step) = (.clientAccess, "use the load balancers' port in the endpoint")
-    case .sameLeaseTimings: (reach, step) = (.takeover, "add the manifests of the other nodes")
-    case .timingsNotPatched, .upstreamTimings:
-      (reach, step) = (
-        .takeover, "add the manifests or flags of the controller manager and the scheduler"
-      )
-    case .oneListedMember:
-      (reach, step) = (.slowerTakeover, "add the file that sets the value of --etcd-servers")
+      (reach, need) = (.clientAccess, .edit("use the load balancers' port in the endpoint"))
     case .currentKubespray:
-      (reach, step) = (
+      (reach, need) = (
         .slowerTakeover,
-        "if kubespray 2.31 or later installed the cluster, set `connectsTo: local` under "
-          + "`controllerManager` and `scheduler` in a spec from `haplan convert`"
+        .edit(
+          "if kubespray 2.31 or later installed the cluster, set `connectsTo: local` under "
+            + "`controllerManager` and `scheduler` in a spec from `haplan convert`")
       )
     }
     reason = "haplan only assumes that \(assumption.text)"
     span = cluster.stated.guesses.first { $0.value == assumption }?.span
-    topic =
-      switch assumption {
-      case .installedOnGroups, .nodesFound: .nodeCount
-      case .membersFound: .members
-      case .allEtcdEndpoints, .noLocalEtcdMember, .otherEtcdServers, .oneListedMember:
-        .etcdEndpoints
-      case .sharedAddress, .everyNodeHoldsVIP, .taskRuns: .vip
-      default: nil
-      }
   }
 
   init(_ doubt: FindingDoubt) {
-    self.init(reach: .topology, reason: doubt.reason, step: doubt.step, span: doubt.span)
+    self.init(reach: .topology, reason: doubt.reason, need: .edit(doubt.step), span: doubt.span)
   }
 
   fileprivate init(_ doubt: BackendDoubt) {
     self.init(
       reach: .clientAccess,
       reason: "no file shows which API servers are behind \(Words.few(doubt.hosts))",
-      step: "use the nodes' own names or addresses as the backends", span: doubt.span)
+      need: .edit("use the nodes' own names or addresses as the backends"), span: doubt.span)
   }
 
   /// Creates the gap that a missing fact leaves, or returns `nil` if the lack cannot make the
@@ -162,14 +156,7 @@ extension EvidenceGap {
 
     reason = fact.message
     span = fact.span
-    step =
-      switch fact.evaluation {
-      case .command(let command): "run `\(command)`"
-      case .output(let output): "pass \(output)"
-      case nil where fact.topic == .repeatedFlag: "set the flag only once"
-      case nil:
-        fact.file.map { "pass \($0) too" } ?? "provide the value in the config, or in a spec"
-      }
+    need = fact.topic == .repeatedFlag ? .edit("set the flag only once") : .fact(fact)
   }
 
   /// Creates the gap for a guessed node count, such as one from an example file or from the name of
@@ -190,10 +177,9 @@ extension EvidenceGap {
     }
     if isConfirmed { return nil }
 
-    let setting = source.groups.map { "control-plane-group: \($0[0])" } ?? "control-planes: found"
     self.init(
       reach: .topology, reason: "the number of nodes comes from \(source.text)",
-      step: "set `\(setting)` \(Self.inConfig)", span: source.span, topic: .nodeCount)
+      need: .topic(.nodeCount), span: source.span)
   }
 
   /// Creates the gap for a dedicated keepalived machine whose proxy config, such as haproxy.cfg,
@@ -208,14 +194,15 @@ extension EvidenceGap {
     self.init(
       reach: .clientAccess,
       reason: "no file shows where \(balancer.machineName) sends the traffic for its VIP",
-      step: "add the config of the proxy on \(balancer.machineName)", span: balancer.span)
+      need: .edit("add the config of the proxy on \(balancer.machineName)"), span: balancer.span)
   }
 
   /// Returns `nil` unless the name of a machine, or an address that clients use, is a placeholder.
   fileprivate init?(host: String, at span: Span, reach: Reach) {
     guard Placeholder.isUnfilled(host) else { return nil }
     self.init(
-      reach: reach, reason: "`\(host)` is a placeholder", step: "replace it with the real value",
+      reach: reach, reason: "`\(host)` is a placeholder",
+      need: .edit("replace it with the real value"),
       span: span)
   }
 }
@@ -255,12 +242,13 @@ extension Assessment {
 
   /// The gap if the VIP may stay on a load balancer that has lost all of its backends.
   private var holderGap: EvidenceGap? {
-    cluster.doubtfulHolder(among: model.clientPath.knownBalancers(in: cluster)).map { holder in
+    doubtfulHolder.map { holder in
       EvidenceGap(
         reach: .clientAccess,
         reason:
           "no file shows that the VIP leaves \(holder.machineName) if all of its backends are down",
-        step: "list every API server as a backend of \(holder.machineName)", span: holder.span)
+        need: .edit("list every API server as a backend of \(holder.machineName)"),
+        span: holder.span)
     }
   }
 
@@ -277,7 +265,7 @@ extension Assessment {
 
     return EvidenceGap(
       reach: .clientAccess, reason: "no load balancer has the endpoint's address, \(address)",
-      step: "if the load balancers share \(address), give each of them that `vip`",
+      need: .edit("if the load balancers share \(address), give each of them that `vip`"),
       span: endpoint.span)
   }
 

@@ -68,6 +68,7 @@ extension ScenarioState {
     guard let reason = status(of: .controlPlane).reason else { return nil }
     guard model.status(of: .controlPlane, in: states) == .works else { return .other(reason) }
     if states.holds(model.vipMayStay) { return .vipMayStay }
+    if states.holds(model.holderMayStay) { return .other(reason) }
     return proxies.contains(where: isUp(balancer:))
       ? .other("no known load balancer takes over, but the input may not show all of them")
       : .knownBalancersLost

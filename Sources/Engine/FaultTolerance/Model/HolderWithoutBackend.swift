@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Reliability
 internal import Syntax
 
@@ -16,12 +16,11 @@ struct HolderWithoutBackend {
 extension SystemModel {
   /// Returns a condition for each load balancer on the clients' path that can keep the VIP without a backend.
   func findHoldersWithoutBackend() -> [HolderWithoutBackend] {
-    let balancers = clientPath.knownBalancers(in: cluster)
-    return cluster.holdersWithFewerBackends(among: balancers).compactMap { index in
+    holdersWithFewerBackends.compactMap { index in
       let balancer = cluster.balancers[index]
       guard !balancer.isGuessed, balancer.vrrpWatchesBackends == false, !cannotHoldVIP(index),
         balancersDown[index] != .always,
-        let rivals = cluster.rivals(outranking: index, among: balancers)
+        let rivals = rivals(outranking: index)
       else { return nil }
 
       // A failure that also takes the holder down, such as that of its zone, moves the VIP.
@@ -36,6 +35,33 @@ extension SystemModel {
         condition: formulas.separate(formulas.formula(condition, without: Set(fatalEvents))),
         holderDown: holderDown)
     }
+  }
+
+  /// A load balancer on the clients' path that may keep the VIP without a live backend, although no file shows that.
+  var doubtfulHolder: LoadBalancer? {
+    doubtfulHolders.map { cluster.balancers[$0] }
+      .first { cluster.apiServers(behind: $0).count <= max(1, cluster.etcd.tolerance) }
+  }
+
+  /// Returns the condition under which no file shows whether the VIP leaves a load balancer without a live backend.
+  func findHoldersThatMayStay() -> Formula {
+    let conditions = doubtfulHolders.map { index in
+      let rivalsDown = (rivals(outranking: index) ?? []).map { balancersDown[$0] }
+      return formulas.all(of: rivalsDown + [allBackendsDown(behind: index)])
+    }
+    return formulas.any(of: conditions)
+  }
+
+  /// The proxies with fewer backends whose checks or priorities are unknown.
+  private var doubtfulHolders: [Int] {
+    holdersWithFewerBackends.filter { index in
+      guard let watchesBackends = cluster.balancers[index].vrrpWatchesBackends else { return true }
+      return !watchesBackends && rivals(outranking: index) == nil
+    }
+  }
+
+  private func rivals(outranking index: Int) -> [Int]? {
+    cluster.rivals(outranking: index, among: clientPath.knownBalancers(in: cluster))
   }
 
   /// Evaluates every formula after some failures. A load balancer that is down holds no VIP.
@@ -54,7 +80,8 @@ extension SystemModel {
 extension Cluster {
   /// Returns the proxies that share a VIP with a peer that routes to other API servers too.
   func holdersWithFewerBackends(among indices: [Int]) -> [Int] {
-    guard indices.contains(where: { !balancers[$0].listedBackends.isEmpty }) else { return [] }
+    guard indices.count > 1, indices.contains(where: { !balancers[$0].listedBackends.isEmpty })
+    else { return [] }
 
     let holders = indices.filter {
       balancers[$0].vip != nil && balancers[$0].kind.isSelfHosted && !isBareVIP(balancers[$0])
@@ -81,16 +108,9 @@ extension Cluster {
     guard peers.allSatisfy({ $0.hold.priority != nil }) else { return nil }
     return peers.filter { $0.hold.preempts && $0.hold.priority ?? 0 > priority }.map(\.index)
   }
+}
 
-  /// Returns a load balancer that may keep the VIP without a live backend after a loss that etcd tolerates, although
-  /// no file shows that it does.
-  func doubtfulHolder(among indices: [Int]) -> LoadBalancer? {
-    holdersWithFewerBackends(among: indices).first { index in
-      let balancer = balancers[index]
-      let isModeled =
-        balancer.vrrpWatchesBackends == false && rivals(outranking: index, among: indices) != nil
-      return balancer.vrrpWatchesBackends != true && !isModeled
-        && apiServers(behind: balancer).count <= max(1, etcd.tolerance)
-    }.map { balancers[$0] }
-  }
+extension Assessment {
+  /// A load balancer that may keep the VIP without a live backend, after a loss that etcd tolerates.
+  package var doubtfulHolder: LoadBalancer? { model.doubtfulHolder }
 }

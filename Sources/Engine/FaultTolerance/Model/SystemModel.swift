@@ -32,8 +32,12 @@ final class SystemModel {
   var knownBalancersLost = Formula.never
   /// True when an API server stops on a node that may hold the VIP, if it is unknown whether the VIP leaves.
   var vipMayStay = Formula.never
+  /// True when a load balancer that may hold the VIP has no live backend, if it is unknown whether the VIP leaves.
+  var holderMayStay = Formula.never
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
   var leaseUnreachable = Formula.never
+  /// The proxies on the clients' path that share a VIP with a peer that routes to other API servers too.
+  var holdersWithFewerBackends: [Int] = []
   var holdersWithoutBackend: [HolderWithoutBackend] = []
   private(set) var nodesDown: [Formula] = []
   /// The condition under which each worker that runs a dependency is down, by name.

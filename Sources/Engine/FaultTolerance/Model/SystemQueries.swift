@@ -80,6 +80,12 @@ extension SystemModel {
 
   /// The conditions under which it is unknown whether clients reach the API, each with its reason.
   var clientPathDoubts: [(when: Formula, reason: String)] {
-    [(vipMayStay, Self.vipMayStayReason), (knownBalancersLost, Self.balancersLostReason)]
+    [
+      (vipMayStay, Self.vipMayStayReason), (knownBalancersLost, Self.balancersLostReason),
+      (
+        holderMayStay,
+        "the input does not show whether the VIP leaves a load balancer without a live backend"
+      ),
+    ]
   }
 }

@@ -14,6 +14,8 @@ extension SystemModel {
 
     let missingServingFact = missingServingFact
     leaseUnreachable = unreachableLease()
+    holdersWithFewerBackends = cluster.holdersWithFewerBackends(
+      among: clientPath.knownBalancers(in: cluster))
     holdersWithoutBackend = findHoldersWithoutBackend()
     let endpointDown = formulas.any(
       of: [unreachableCondition(clientPath), leaseUnreachable]
@@ -39,6 +41,7 @@ extension SystemModel {
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
     vipMayStay = formulas.any(of: serversThatMayKeepVIP.map { stopsOnRunningNode($0) })
+    holderMayStay = findHoldersThatMayStay()
   }
 
   /// Builds the conditions of node heartbeats, scheduling and reconciliation. All three renew Lease
@@ -264,7 +267,7 @@ extension SystemModel {
 
 extension Member {
   /// Whether this is a voting member whose machine is unknown.
-  var hasUnknownMachine: Bool { !isLearner && node == nil && canVote }
+  package var hasUnknownMachine: Bool { !isLearner && node == nil && canVote }
 }
 
 extension Cluster {

@@ -90,7 +90,9 @@ package struct FailoverModel {
   }
 
   /// The timings with which each API server competes to be the coordinator; `nil` if one is unknown or invalid.
-  private var coordinatorTimings: [LeaseTimings]? {
+  var coordinatorTimings: [LeaseTimings]? {
+    if assumedChanges.contains(.defaultCoordinatorTimings) { return [.standard] }
+
     let servers = cluster.invocations(of: .apiServer)
     // An installer's other flags may be unknown, but none sets these.
     let timings = servers.compactMap { server -> LeaseTimings? in

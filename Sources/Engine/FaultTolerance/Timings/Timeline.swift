@@ -138,6 +138,9 @@ extension Assessment {
       delays.append("\(Stall.deadMemberSeconds) s for a dead etcd member")
     }
     if waits.loadBalancer > 0 { delays.append("reconnecting through the load balancer") }
+    if !waits.coordinatorTimings.isEmpty {
+      delays.append("the API servers' --\(LeaderElection.Timing.lease.flag(of: .apiServer))")
+    }
     if !delays.isEmpty { leaseSetting.text = "\(Words.listed(delays)), plus \(leaseSetting.text)" }
 
     var event = TimelineEvent(

@@ -26,12 +26,31 @@ extension Assessment {
       ? missingConfigReason : "it needs a `track_script` with a known `interval` and `fall`"
 
     // A process that goes down with its machine is covered by the first event.
-    let afterProcessFailure = TimelineEvent(
-      .vipMoves, time: vipFailoverAfterProxy, setting: processSetting,
-      reasonIfUnknown: processReason,
-      triggers: triggers(onLossOf: processesBehindVIP, unlessDown: machines))
+    func eventAfterFailedCheck(of processes: [Element]) -> TimelineEvent {
+      TimelineEvent(
+        .vipMoves, time: vipFailoverAfterProxy, setting: processSetting,
+        reasonIfUnknown: processReason,
+        triggers: triggers(onLossOf: processes, unlessDown: machines))
+    }
+    let afterLastBackend = watchedBackends.map { backends in
+      var event = eventAfterFailedCheck(of: backends)
+      event.conditions = backends.map { ([$0], true) }
+      return event
+    }
 
-    return [afterMachineFailure, afterProcessFailure]
+    return [afterMachineFailure] + afterLastBackend + [
+      eventAfterFailedCheck(of: processesBehindVIP)
+    ]
+  }
+
+  /// The backends of each proxy that gives up the VIP once they are all down, if a peer has others.
+  private var watchedBackends: [[Element]] {
+    model.holdersWithFewerBackends.map { cluster.balancers[$0] }.filter {
+      $0.vrrpWatchesBackends == true
+    }
+    .map {
+      cluster.apiServers(behind: $0).map { Element(.apiServer, cluster.apiServers[$0].name) }
+    }
   }
 
   /// The nodes and dedicated machines that may hold the VIP.

@@ -1,5 +1,5 @@
 package import ClusterModel
-internal import FaultTolerance
+package import FaultTolerance
 package import Syntax
 
 /// A violation with its rule, severity and text edits resolved, ready to be reported.
@@ -34,8 +34,8 @@ package struct Finding: Sendable {
   package var timedComponents: [Component] = []
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false
-  /// The kind of fact that would resolve the finding.
-  package var missingTopic: MissingFact.Topic?
+  /// The input that would resolve the finding.
+  package var need: Need?
   /// Whether the fix gives a spec's `--etcd-servers` the members. `improve` applies it to the final
   /// members, and without `--unsafe-fixes`, because no API server runs from a spec.
   package var listsMembersInSpec = false

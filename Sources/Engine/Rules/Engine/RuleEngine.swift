@@ -219,7 +219,7 @@ package enum RuleEngine {
     finding.caps = entry.caps
     finding.timedComponents = timedComponents(of: violation, in: cluster)
     finding.concernsTopology = violation.concernsTopology
-    finding.missingTopic = violation.missingTopic
+    finding.need = violation.need
     finding.listsMembersInSpec = violation.listsMembersInSpec
     finding.helpSteps = violation.helpSteps
     finding.checklist = violation.checklist

@@ -1,4 +1,5 @@
 package import ClusterModel
+import FaultTolerance
 package import Syntax
 
 /// A problem that a rule found. The engine adds the rule's name, category and severity.
@@ -36,7 +37,7 @@ package struct Violation: Sendable {
   /// The way in which the cluster may be weaker than its model, if the violation suggests that.
   var doubt: FindingDoubt?
   /// The kind of fact that would resolve the violation. The help is then the step that provides it.
-  var missingTopic: MissingFact.Topic?
+  var need: Need?
   /// Whether the value at fault is that of an Ansible variable in a template.
   var isFromVariable = false
   /// Additional details, such as a calculation or the visible symptoms.

@@ -10,7 +10,7 @@ struct TakeoverAdvice {
   let slow: [Component]
   let view: ClusterView
 
-  static let unresolvedEtcdHelp =
+  private static let unresolvedEtcdHelp =
     "state the values of etcd's --election-timeout and --heartbeat-interval, or add the file that sets them"
 
   func add(to violation: inout Violation) {
@@ -34,6 +34,10 @@ struct TakeoverAdvice {
         (wayOut?.retiming?.timings).flatMap(effectOfShorterDeadline).map { [$0] } ?? []
       guard let wayOut else { return violation.help = instruction(raisingLimitTo: shortest) }
       add(wayOut, insteadOf: shortest, to: &violation)
+    case .set(let timings, _) where isLeaseDeclared:
+      violation.help =
+        "set \(timings.phrase) in the file that sets the lease now, and then update `flags` in .haplan.yaml"
+      violation.notes += tradeOffs(of: timings)
     case .set(let timings, _):
       let retiming = LeaseFix(setting: timings, on: slow, in: view)
       violation.help = retiming.help
@@ -44,6 +48,13 @@ struct TakeoverAdvice {
 
   private var electors: [ElectingComponent] {
     view.electingComponents.filter { slow.contains($0.invocation.component) }
+  }
+
+  /// Whether `.haplan.yaml` states a slow component's lease. Its real place is then one that haplan cannot read.
+  private var isLeaseDeclared: Bool {
+    view.cluster.stated.declaration?.flags.contains { set in
+      slow.contains(set.component) && set.flag(DecidingSetting.lease.flag) != nil
+    } == true
   }
 
   /// A note for a component that the input does not show, if its default timings would miss the limit.

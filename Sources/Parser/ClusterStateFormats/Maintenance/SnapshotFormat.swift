@@ -31,7 +31,9 @@ package enum SnapshotFormat: Format {
       let created = status?.located("creationTime") ?? status?["error"]?.located("time")
     else { return nil }
     guard let time = Timestamp.seconds(created.value) else {
-      problems.append(InputProblem("expected a time such as 2027-03-04T08:15:00Z", created.span))
+      problems.append(
+        InputProblem(
+          "this is not a valid time; expected one such as 2027-03-04T08:15:00Z", created.span))
       return nil
     }
     return SnapshotAttempt(

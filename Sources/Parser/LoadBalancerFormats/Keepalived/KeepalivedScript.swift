@@ -15,7 +15,12 @@ struct KeepalivedScript {
     "curl", "wget", "socat", "openssl", "kubectl", "source", "python3", "stat",
   ]
 
+  /// The commands whose exit status does not depend on any check.
+  private static let successes: Set<Substring> = ["echo", "printf", "logger", "true", ":", "exit"]
+
   private let words: [Substring]
+  /// The words of the last statement, or of its last alternative.
+  private let lastCommand: [Substring]
   /// The ports that the script probes on its own machine, if they are known.
   let localPorts: Located<[Int]>?
   /// Whether the directive has a single command with a port, such as `nc -z localhost 6443`.
@@ -25,16 +30,21 @@ struct KeepalivedScript {
     let command = directive.arguments.flatMap { $0.text.split(separator: " ") }
     let file =
       command.count == 1 ? input.peek(input.directory + PathName.base("\(command[0])")) : nil
-    words =
-      file.map { file in
-        file.lines.flatMap { line in
-          file.text(line).prefix { $0 != "#" }.split { $0.isWhitespace || "\"'`();|&".contains($0) }
-        }
-      } ?? command
+    let lines = file.map { file in file.lines.map { file.text($0).prefix { $0 != "#" } } }
+    words = lines?.flatMap(Self.words) ?? command
+
+    let lastLine =
+      lines?.last { !$0.allSatisfy(\.isWhitespace) } ?? command.joined(separator: " ")[...]
+    let lastStatement = lastLine.split(separator: ";").last ?? ""
+    lastCommand = Self.words(in: lastStatement.split(separator: "||").last ?? "")
     localPorts = ProbedPorts.read(directive, besides: input)
     isSingleProbe =
       command.contains { $0.hasSubstring("\(StandardPort.apiServer)") }
       && !command.joined().contains(where: ";&|".contains)
+  }
+
+  private static func words(in line: Substring) -> [Substring] {
+    line.split { $0.isWhitespace || "\"'`();|&".contains($0) }
   }
 
   /// Whether it checks a process or a URL, and mentions neither the API server nor its port.
@@ -53,13 +63,28 @@ struct KeepalivedScript {
         && ["/healthz", "/livez", "/readyz", "/version", ":\(StandardPort.apiServer)"].contains(
           where: word.hasSubstring)
     }
-    if requestsAPI { return true }
+    if requestsAPI { return ignoresFailedRequest ? nil : true }
 
     let programs = Set(words.map { $0.split(separator: "/").last ?? "" })
     let mayRequest =
       !programs.isDisjoint(with: Self.clients)
       || words.contains { $0.hasSubstring("://") || $0.hasSuffix(".sh") }
-    return !mayRequest && !programs.isDisjoint(with: Self.otherChecks) ? false : nil
+    let isLocalCheck =
+      !programs.isDisjoint(with: Self.otherChecks)
+      || words.contains { $0.hasSubstring("/dev/tcp/") }
+    return !mayRequest && isLocalCheck ? false : nil
+  }
+
+  /// Whether the exit status comes from a later command, as in `curl … || echo down`.
+  private var ignoresFailedRequest: Bool {
+    let exitsOnFailure = zip(words, words.dropFirst()).contains { word, next in
+      word == "exit" && next != "0" || word == "set" && next.hasPrefix("-e")
+    }
+    guard !exitsOnFailure, !words.contains("keepalived"),
+      !lastCommand.contains(where: { $0.hasPrefix("https://") }),
+      let program = lastCommand.first?.split(separator: "/").last
+    else { return false }
+    return Self.successes.contains(program) || Self.otherChecks.contains(program)
   }
 
   /// Whether every probe is a request to the API server's port on the same machine.

@@ -125,7 +125,7 @@ struct ClusterChecker: Sendable {
       in: view, rules: rules, loudness: settings.severity, edits: editBuilder.edits)
     return findings.map { finding in
       var finding = finding
-      if let step = finding.missingTopic.flatMap(view.assessment.step) {
+      if let step = finding.need.flatMap(view.assessment.step) {
         finding.help = step.textWithLine
       }
       if view.cluster.formats.contains(.clusterAPI) {

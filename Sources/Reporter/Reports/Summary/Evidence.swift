@@ -97,6 +97,7 @@ struct Evidence {
       assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
     }
     if cluster.hasUnknownVRRPPriority { unknown.append(.vrrpPriority) }
+    if let holder = working.doubtfulHolder { return unknown.append(.vipHolder(holder.machineName)) }
     guard let gap = working.missingClientAccessFact else { return }
 
     if working.coversClientAccess {

@@ -76,11 +76,14 @@ struct NextSteps {
     switch topic {
     case .nodeCount, .hiddenControlPlane:
       confirmGuessedCount()
+      if settings.isEmpty { confirmInstalledGroups() }
       askCounts()
       if steps.isEmpty, settings.isEmpty { ask(for: cluster.nodeListing) }
-    case .members, .machines: askMembers()
+    case .members: askMembers()
+    case .machines: askMachinesOfMembers()
     case .etcdEndpoints:
       askEtcdEndpoints()
+      if steps.isEmpty { askUnresolvedEtcdEndpoints() }
       steps.append(.addAPIServerConfig(nodes: [], config: listingConfig))
     case .clientAccess, .vip:
       askClientAccess()
@@ -97,12 +100,6 @@ struct NextSteps {
     settings.sort { $0.rank < $1.rank }
     return evaluation.map(NextStep.evaluate) ?? (settings.isEmpty ? nil : settingsStep)
       ?? steps.first
-  }
-
-  private mutating func askUnreadSettings() {
-    for unread in cluster.stated.unreadSettings {
-      ask(.value(unread.setting, of: unread.component))
-    }
   }
 
   private mutating func askMissingFacts() {
@@ -182,7 +179,7 @@ struct NextSteps {
 
   /// The step that states all of `settings`. It is `nil` if they have no place, because the
   /// cluster's files describe other clusters too.
-  private var settingsStep: NextStep? {
+  var settingsStep: NextStep? {
     switch home {
     case .entry(let entry): .declare(settings, entry)
     case .spec(let path):
@@ -212,6 +209,15 @@ struct NextSteps {
     // The entries for the clusters of one inventory need their groups, even if those are certain.
     guard !source.caveats.isEmpty || !entry.others.isEmpty else { return }
     ask(Self.confirmationOfNodes(in: cluster))
+  }
+
+  /// Asks the user to confirm the groups on which the playbooks install the control plane.
+  private mutating func confirmInstalledGroups() {
+    guard canUseConfigEntry else { return }
+    for case .installedOnGroups(let groups, areNamed: false) in cluster.stated.guesses.map(\.value)
+    {
+      ask(.inventoryGroups(groups))
+    }
   }
 
   /// Returns the setting that confirms the control-plane nodes that were found.
@@ -266,6 +272,17 @@ struct NextSteps {
     }
   }
 
+  /// Asks for the list that lacks the addresses by which members are matched with nodes, if either does.
+  private mutating func askMachinesOfMembers() {
+    if cluster.etcd.basis != .stated || cluster.etcd.members.contains(where: \.peerURLs.isEmpty) {
+      askMembers()
+    } else if !cluster.formats.contains(.nodeDump),
+      cluster.controlPlaneNodes.contains(where: \.addresses.isEmpty)
+    {
+      ask(for: cluster.nodeListing)
+    }
+  }
+
   /// Asks for the number of control-plane nodes. The user can add a node list to the input, set
   /// `control-planes` in `.haplan.yaml`, or pass `--control-planes`, for which `flagValue` is the
   /// likely value. One way is suggested now, and the alternatives go to `further`.
@@ -311,6 +328,19 @@ extension Assessment {
 
     var steps = NextSteps(blank: self, Evidence(self))
     return steps.step(providing: topic)
+  }
+
+  /// Returns the step that provides the input that a finding lacks.
+  package func step(providing need: Need) -> NextStep? {
+    switch need {
+    case .topic(let topic): return step(providing: topic)
+    case .fact(let fact): return step(providing: fact)
+    case .edit(let imperative): return .change(imperative)
+    case .timings:
+      var steps = NextSteps(blank: self, Evidence(self))
+      steps.askTimings()
+      return steps.settings.isEmpty ? nil : steps.settingsStep
+    }
   }
 
   /// Returns the step that provides a missing fact.

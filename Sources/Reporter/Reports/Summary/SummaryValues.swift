@@ -26,6 +26,8 @@ package enum Unknown: Hashable, Sendable {
   case balancerRedundancy
   /// Whether keepalived's priorities let the VIP move after a failed check.
   case vrrpPriority
+  /// Whether the VIP leaves this load balancer if all of its backends are down.
+  case vipHolder(String)
   /// The address that clients use, given that there is no load balancer or VIP.
   case endpoint
   /// No machine has a failure domain.

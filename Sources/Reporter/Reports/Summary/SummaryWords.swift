@@ -19,6 +19,8 @@ extension Unknown {
     case .clientAccess(let count):
       return "the number of load balancers (found \(count), but there may be more)"
     case .balancerRedundancy: return "the load balancer's redundancy"
+    case .vipHolder(let name):
+      return "whether the VIP leaves \(Visible.text(name)) if all of its backends are down"
     case .vrrpPriority:
       return "keepalived's priorities, which decide whether a failed check moves the VIP"
     case .endpoint: return "which machine clients use, since there is no load balancer or VIP"

@@ -149,6 +149,60 @@ import Testing
     Sample.expectCases(taken, atLeast: 5)
   }
 
+  /// The help of `requirement-unproven`. An edit to ambiguous config has no step that an owner could take blindly.
+  @Test(arguments: [true, false])
+  func `the steps for an unproven requirement settle it within three rounds`(isFailover: Bool)
+    throws
+  {
+    func pending(in item: LawCase, options: Options) -> (question: String, step: NextStep)? {
+      let findings = Checking.report(of: item.reading, options: options, detail: .findings).findings
+      guard let cluster = item.cluster,
+        let finding = findings.first(where: { $0.need != nil && $0.cluster == cluster.name }),
+        let step = finding.need.flatMap(Assessment(cluster).step)
+      else { return nil }
+      return (
+        finding.message.replacing(item.directory, with: ""), step.withTypicalValues(for: cluster)
+      )
+    }
+
+    var settled = 0
+    for original in UnreadSettingLawTests.planted.sampled.sliced + LawCorpus.examples
+      + LawCorpus.recorded where original.cluster != nil && original.reading.faults.isEmpty
+    {
+      if Sample.hasEnough(settled) { break }
+      var options = Options()
+      if isFailover {
+        options.takeoverLimit = 200 * LeaseTimings.second
+      } else {
+        let failures = [Requirements.Failures(className: "machine", count: 1)]
+        let span = Span(FileID(.max), 0, 0)
+        options.survive = [.init(failures: failures, service: .controlPlane, span: span)]
+      }
+
+      var item = try LawCase(original.name, original.files, options: options)
+      var taken: [String] = []
+      // A single file leaves several questions, and each has its own rounds.
+      var rounds: [String: Int] = [:]
+      while let (question, step) = pending(in: item, options: options), let cluster = item.cluster {
+        rounds[question, default: 0] += 1
+        guard rounds[question, default: 0] <= Self.maxRounds, taken.count < 3 * Self.maxRounds
+        else {
+          Issue.record("no end after \(taken), because [\(question)]: \(item.comment)")
+          break
+        }
+        var taker = StepTaker(item, cluster, options: options)
+        guard taker.take(step) else { break }
+
+        taken.append(step.text)
+        options = taker.options
+        item = try LawCase(item.name, taker.files, options: options)
+        #expect(item.cluster != nil, "not one cluster after \(taken): \(item.comment)")
+      }
+      if !taken.isEmpty { settled += 1 }
+    }
+    Sample.expectCases(settled, atLeast: 50)
+  }
+
   @Test func `the step of diff guards the cluster, and adds no other`() throws {
     var taken = 0
     for item in LawCorpus.examples + LawCorpus.recorded where item.reading.faults.isEmpty {

@@ -161,6 +161,8 @@ struct StepTaker {
     }
   }
 
+  private static let flagSections = Set(["flags"] + Component.allCases.map(\.specKey))
+
   private static func declaring(_ pasted: String, in text: String, _ entry: ClusterSite.Entry)
     -> String
   {
@@ -170,7 +172,9 @@ struct StepTaker {
     config["clusters"] = .list(
       entry.existing == .section
         ? entries + (added.items.isEmpty ? [added] : added.items)
-        : entries.map { $0["name"]?.string == entry.name ? $0.merging(added) : $0 })
+        : entries.map {
+          $0["name"]?.string == entry.name ? $0.merging(added, sections: flagSections) : $0
+        })
     return config.document
   }
 
@@ -292,7 +296,11 @@ struct StepTaker {
       return "apiVersion: v1\nkind: List\nitems:\n" + items.joined()
     }
     switch listing {
-    case .nodes: return list(nodes)
+    case .nodes:
+      // A real list has the addresses, which show the node of each stacked member.
+      let needsAddresses =
+        cluster.isControlPlaneComplete && cluster.etcd.members.contains(where: \.hasUnknownMachine)
+      return (needsAddresses ? output(of: .nodesAndPods) : nil) ?? list(nodes)
     case .nodesAndPods:
       guard members.count == nodes.count, members.allSatisfy({ IPAddress.parse($0.host) != nil })
       else {

@@ -99,6 +99,44 @@ import Testing
         - 1)
   }
 
+  private static let request = "curl -skf https://127.0.0.1:6443/readyz"
+
+  /// With real keepalived, the API stays down after each script that is not marked as working here.
+  @Test(arguments: [
+    (request, "up"), ("\(request) || exit 1\necho up", "up"), ("set -e\n\(request)\necho up", "up"),
+    ("pidof haproxy && \(request)", "up"), ("exec 3<>/dev/tcp/127.0.0.1/6443", "down"),
+    ("\(request) || killall -0 haproxy", "unknown"), ("\(request) || echo down", "unknown"),
+    ("\(request)\nexit 0", "unknown"), ("curl -sf http://127.0.0.1:8404/healthz", "unknown"),
+  ])
+  func `only a script that fails moves the VIP`(script: String, expected: String) throws {
+    let design = Design(backends: [[1], [1, 2, 3]], script: "/etc/keepalived/probe.sh")
+    let scripts = ["lb0", "lb1"].map { (path: "\($0)/probe.sh", text: "#!/bin/bash\n\(script)\n") }
+    let assessment = Assessment(
+      try #require(try CheckedDirectory.check(design.files + scripts).reading.clusters.first))
+
+    let status = try #require(assessment.afterFailing([Element(.machine, "n1")])[.apiWrite])
+    #expect((status == .works ? "up" : status == .down ? "down" : "unknown") == expected)
+    #expect(assessment.verdict.hasPrefix("survives") == (expected == "up"), "\(assessment.verdict)")
+  }
+
+  @Test func `clients wait for the VIP after its holder loses its last backend`() throws {
+    var files = Design(backends: [[1], [1, 2, 3]], script: "/usr/bin/\(Self.request)").files
+    for index in files.indices {
+      files[index].text.replace(
+        "vrrp_script alive {", with: "vrrp_script alive {\n  interval 3\n  fall 10")
+    }
+    let assessment = Assessment(
+      try #require(try CheckedDirectory.check(files).reading.clusters.first))
+    func vipMove(without node: String) -> Double? {
+      assessment.timeline(afterFailing: [Element(.machine, node)]).first { $0.kind == .vipMoves }?
+        .time.latestSeconds
+    }
+
+    // Real keepalived took up to 31.9 s.
+    #expect((31.9...36).contains(try #require(vipMove(without: "n1"))))
+    #expect(vipMove(without: "n2") == nil)
+  }
+
   @Test func `an unknown script proves nothing`() throws {
     var files = Design(backends: [[1], [1, 2, 3]], script: "/etc/keepalived/probe.sh").files
     files[0].text += "requirements: {survive: [1 machine]}\n"

@@ -47,7 +47,7 @@ struct RequirementUnproven: Rule {
     return open.compactMap { outcome in
       var violation = violation(of: outcome, view)
       violation?.risk = outcome.risk
-      if violation?.missingTopic == .unreadSetting {
+      if case .topic(.unreadSetting)? = violation?.need {
         violation?.related += cluster.missingFacts(on: .unreadSetting).map {
           .init("not read", at: $0.span)
         }
@@ -61,7 +61,7 @@ struct RequirementUnproven: Rule {
       var violation = view.violation(
         "requirement \"\(outcome.risk.subject)\" cannot be proven: \(doubt.reason)",
         ofRequirementAt: outcome.span)
-      (violation.help, violation.missingTopic) = Self.remedy(for: doubt)
+      (violation.help, violation.need) = (Self.generalHelp, Self.need(for: doubt))
       if case .gap(let gap) = doubt, let span = gap.span, span != violation.span {
         violation.related.append(.init("not confirmed", at: span))
       }
@@ -97,7 +97,7 @@ struct RequirementUnproven: Rule {
     let assessment = view.assessment
     let cluster = view.cluster
     var missing = reason
-    var topic: MissingFact.Topic = cluster.isControlPlaneComplete ? .members : .nodeCount
+    var topic = Self.missingTopic(in: view)
     let level = entry.failures.map(\.className).first { !assessment.unplaced(at: $0).isEmpty }
     if let level, assessment.status(of: entry.service) == .works {
       let names = assessment.unplaced(at: level).map(\.name)
@@ -108,22 +108,30 @@ struct RequirementUnproven: Rule {
       .missingFacts.first
     {
       (missing, topic) = (unread.message, .unreadSetting)
-    } else if cluster.etcd.isComplete,
-      cluster.apiServers.contains(where: { $0.servers.unknownReason != nil })
-    {
-      topic = .etcdEndpoints
     }
     var violation = view.violation(
       "requirement \"\(entry.failures.described)\" cannot be proven: \(missing)",
       ofRequirementAt: entry.span)
     if cluster.stated.managedProvider == nil {
-      violation.missingTopic = topic
+      violation.need = topic.map(Need.topic)
       violation.help = Self.generalHelp
     } else {
       violation.help =
         "exempt managed control planes from the requirement, or suppress this finding"
     }
     return violation
+  }
+
+  /// Returns the first kind of fact without which no failure can be evaluated, if one is missing.
+  private static func missingTopic(in view: ClusterView) -> MissingFact.Topic? {
+    let cluster = view.cluster
+    if !cluster.isControlPlaneComplete { return .nodeCount }
+    if !cluster.etcd.isComplete { return .members }
+    if cluster.apiServers.contains(where: { $0.servers.unknownReason != nil }) {
+      return .etcdEndpoints
+    }
+    if cluster.etcd.members.contains(where: \.hasUnknownMachine) { return .machines }
+    return nil
   }
 
   private func takeover(_ limit: Located<Int64>, known: [Component: Double], _ view: ClusterView)
@@ -138,25 +146,26 @@ struct RequirementUnproven: Rule {
     let isAlone =
       view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1
     let unread = view.cluster.missingFacts(on: .unreadSetting).first
-    let (reason, help) =
+    let isElectionOff = view.cluster.invocations(of: component).contains {
+      LeaderElection($0).elect.value == false
+    }
+    let (reason, need): (String, Need) =
       if isAlone {
-        ("\(program) has no standby", "run \(program) on at least 2 nodes")
+        ("\(program) has no standby", .edit("run \(program) on at least 2 nodes"))
       } else if let unread {
-        (unread.message, Self.generalHelp)
+        (unread.message, .topic(.unreadSetting))
+      } else if isElectionOff {
+        ("\(program) elects no leader", .edit("set --leader-elect=true on every \(program)"))
       } else if view.assessment.lacksOnlyEtcdTimings(forTakeoverOf: component) {
-        ("etcd's timings are unknown", TakeoverAdvice.unresolvedEtcdHelp)
+        ("etcd's timings are unknown", .timings)
       } else {
-        (
-          "the leader election timings of \(program) are unknown",
-          "add the manifest or flags of \(program), with leader election enabled"
-        )
+        ("the leader election timings of \(program) are unknown", .timings)
       }
 
     var violation = view.violation(
       "takeover requirement of \(GoDuration.format(limit.value)) cannot be proven: \(reason)",
       ofRequirementAt: limit.span)
-    violation.help = help
-    if !isAlone { violation.missingTopic = unread?.topic }
+    (violation.help, violation.need) = (Self.generalHelp, need)
     return violation
   }
 
@@ -164,23 +173,19 @@ struct RequirementUnproven: Rule {
   private static let generalHelp =
     "add the missing config, or state the fact in a spec; `haplan table` lists all unknowns"
 
-  private static func remedy(for doubt: RequirementOutcome.Doubt) -> (
-    help: String, MissingFact.Topic?
-  ) {
+  private static func need(for doubt: RequirementOutcome.Doubt) -> Need {
     switch doubt {
     case .illustrativeCluster:
-      (
-        "if the cluster is real, pass its files by name, or list them under `clusters` in .haplan.yaml",
-        nil
+      .edit(
+        "if the cluster is real, pass its files by name, or list them under `clusters` in .haplan.yaml"
       )
-    case .tooFewBalancersFound, .unknownClientAccess: (generalHelp, .clientAccess)
-    case .guessedNodes: (generalHelp, .nodeCount)
-    case .gap(let gap): (gap.step, gap.topic)
+    case .tooFewBalancersFound, .unknownClientAccess: .topic(.clientAccess)
+    case .guessedNodes: .topic(.nodeCount)
+    case .gap(let gap): gap.need
     case .madeUpValues(let values):
-      (
+      .edit(
         MadeUpValue.instruction(for: values.map(\.value)) { Words.few($0) }
-          + ", and delete any `# replace:` or `# confirm:` comment", nil
-      )
+          + ", and delete any `# replace:` or `# confirm:` comment")
     }
   }
 }

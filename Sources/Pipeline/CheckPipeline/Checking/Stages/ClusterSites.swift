@@ -19,6 +19,10 @@ struct ClusterSites {
       documents = reading.documents
       isTemplate = reading.skipRule != nil
     }
+
+    init(superseded input: InputList.Input) {
+      (file, origin, documents, isTemplate) = (input.file, input.origin, [], false)
+    }
   }
 
   private let list: InputList
@@ -119,12 +123,16 @@ struct ClusterSites {
       for file in filesWithFacts { inputs[file, default: []].append(Input(input)) }
     }
 
-    // A file is `inactive` if another one configures the same component on the same node.
-    for input in outcomes.inputs where !input.documents.isEmpty {
-      guard let disposition = outcomes.dispositions[input.file.id], disposition.rule == .inactive,
-        let supersedingPath = disposition.supersededBy
+    // Each of these means that another file or directory configures the same component on the same node.
+    let rules: [AssemblyRule] = [.inactive, .alternativeScript, .olderVersion]
+    for exclusion in outcomes.exclusions {
+      guard let disposition = outcomes.dispositions[exclusion.file],
+        rules.contains(disposition.rule),
+        let supersedingPath = disposition.supersededBy,
+        list.inputs.indices.contains(Int(exclusion.file.rawValue))
       else { continue }
-      supersededInputs[supersedingPath, default: []].append(Input(input))
+      let input = Input(superseded: list.inputs[Int(exclusion.file.rawValue)])
+      supersededInputs[supersedingPath, default: []].append(input)
     }
 
     for cluster in models.all {
@@ -259,7 +267,11 @@ struct ClusterSites {
   /// - Parameter firstInput: The input whose config receives the entry, as in `newEntry`.
   private mutating func entryPaths(of inputs: [Input], firstInput: Input) -> [String]? {
     // List the files that these inputs supersede too, or they would become clusters of their own.
-    let listed = inputs + inputs.flatMap { supersededInputs[$0.file.path] ?? [] }
+    let places =
+      supersededInputs.isEmpty
+      ? [] : inputs.flatMap { PathName.ancestorDirectories(from: $0.file.path) }
+    let listed =
+      inputs + places.uniqued.flatMap { supersededInputs[$0] ?? [] }.uniqued(by: \.file.id)
 
     // The scanned directory can stand for the cluster, unless the config is in it: listing `.` would
     // assign the whole repository to this cluster. A new config usually goes there, so the same applies.
