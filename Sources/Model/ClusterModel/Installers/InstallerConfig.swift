@@ -185,6 +185,11 @@ extension InstallerConfig {
     ])
   ) { $0.electsLeader ? ["spec", $0.prefixedKey, "leaderElection"] : nil }
 
+  /// A KubeOneCluster, from v1beta2 on.
+  public static let kubeOne = InstallerConfig(.kubeone, in: "the KubeOneCluster", form: .mapping) {
+    $0 == .etcd ? nil : ["controlPlaneComponents", $0.configKey, "flags"]
+  }
+
   /// The Cluster of KubeKey 3.
   public static let kubeKey3 = InstallerConfig(
     .kubekey, in: "KubeKey's Cluster (usually config-sample.yaml)", form: .assignmentList

@@ -139,6 +139,11 @@ struct KubeOneReader {
   }
 
   private mutating func readFlags() {
+    let lacksComponents = ["v1alpha1", "v1beta1"].contains {
+      root["apiVersion"]?.text.hasSuffix($0) == true
+    }
+    if !lacksComponents { part.addFlagSections(of: .kubeOne, in: root.span) }
+
     let components = facts.mapping(root["controlPlaneComponents"], "controlPlaneComponents")
     for (key, component) in Component.sectionKeys {
       // kubeadm enables leader election (cmd/kubeadm/app/phases/controlplane/manifests.go).

@@ -161,9 +161,25 @@ import Testing
       """
     ], empty: emptyMappings, withOtherFlags: mappings)
 
+  private static let kubeOne = Installer(
+    name: "KubeOne",
+    files: [
+      "kubeone.yaml": """
+      apiVersion: kubeone.k8c.io/v1beta2
+      kind: KubeOneCluster
+      name: mill
+      versions: {kubernetes: 1.33.0}
+      apiEndpoint: {host: 192.0.2.4}
+      controlPlane:
+        hosts: [{privateAddress: 192.0.2.11}, {privateAddress: 192.0.2.12}, {privateAddress: 192.0.2.13}]
+      SECTIONS
+      """
+    ], empty: "controlPlaneComponents:\n  scheduler:\n    flags: {} # none",
+    withOtherFlags: "controlPlaneComponents:\n  scheduler:\n    flags:\n      v: \"2\" # verbose")
+
   private static let installers = [
     kubeadm("v1beta3"), kubeadm("v1beta4"), clusterAPI("v1beta1"), clusterAPI("v1beta2"),
-    rancher("k3s"), rancher("rke2"), kubespray, talos,
+    rancher("k3s"), rancher("rke2"), kubespray, talos, kubeOne,
   ]
 
   /// Returns the files after the command that `check` recommends.
