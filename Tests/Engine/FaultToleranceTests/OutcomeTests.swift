@@ -104,7 +104,7 @@ import Testing
       for (index, outcomes) in found.enumerated() {
         let others = Set(sides.indices.filter { $0 != index }.flatMap { sides[$0] })
         let after = simulator.failing([kind: others])
-        #expect(outcomes.map(\.status.name) == Self.words(after.services), "cluster \(round)")
+        #expect(outcomes.map(\.status.name) == Self.words(after.outcomes), "cluster \(round)")
         haveQuorum += after.hasQuorum(it.sketch.members) ? 1 : 0
       }
       let both = it.assessment.votersOnSeveralSides(of: elements, afterFailing: [])

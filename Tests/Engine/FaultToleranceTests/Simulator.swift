@@ -170,11 +170,34 @@ struct Simulator {
       }
   }
 
-  /// The services in one scenario. Those that need the VIP are unknown while a node may keep it.
+  /// Whether a proxy has lost all of its backends, and shares the clients' VIP with one that has others. A spec does
+  /// not say whether keepalived notices that.
+  private var mayKeepVIPWithoutBackend: Bool {
+    if case .machine = sketch.endpoint { return false }
+
+    var proxies = sketch.balancers.filter { $0.vip != nil && isSelfHosted($0) && !$0.isBareVIP }
+    if case .host(let host) = sketch.endpoint, sketch.balancers.contains(where: { $0.vip == host })
+    {
+      proxies = proxies.filter { $0.vip == host }
+    }
+    func servers(behind proxy: Sketch.Balancer) -> Set<Int> {
+      Set(proxy.backends?.filter { $0 >= 0 } ?? Array(0..<sketch.masters))
+    }
+
+    return proxies.contains { proxy in
+      let own = servers(behind: proxy)
+      return !own.isEmpty && !own.contains(where: serves)
+        && proxies.contains { $0.vip == proxy.vip && !servers(behind: $0).isSubset(of: own) }
+    }
+  }
+
+  /// The services in one scenario. Those that need the VIP are unknown while a machine may keep it.
   var outcomes: [Bool?] {
     let needsVIP = [
-      false, true, true, sketch.schedulersUseEndpoint, sketch.managersUseEndpoint, true,
+      false, true, !sketch.balancers.contains { $0.kind == "node-local" },
+      sketch.schedulersUseEndpoint, sketch.managersUseEndpoint, true,
     ]
-    return zip(services, needsVIP).map { $0 == true && $1 && mayKeepVIP ? nil : $0 }
+    let isInDoubt = mayKeepVIP || mayKeepVIPWithoutBackend
+    return zip(services, needsVIP).map { $0 == true && $1 && isInDoubt ? nil : $0 }
   }
 }
