@@ -114,6 +114,13 @@ import Testing
     harmless("comment.sh", "# " + script),
     harmless("README.md", script),
     harmless("app/index.ts", program),
+    harmless(
+      "agent.yaml",
+      "apiVersion: apps/v1\nkind: DaemonSet\nspec:\n  name: controller-manager\n  args: [--\(lease)=90s]\n"
+        + "  hostPath: {path: /etc/kubernetes/manifests}\n"),
+    Row(
+      "a Makefile with --strict", beside(kubeadm, "Makefile", "tune:\n\t" + script),
+      flags: "--strict", exits: 0, says: "Not read Makefile:2"),
     harmless("node.jsonnet", "// " + program),
     harmless("Makefile", "run:\n\tgo run ./cmd/operator --\(lease)=90s\n"),
     harmless("examples/tune.sh", script),

@@ -24,12 +24,16 @@ struct SettingOwner {
     let line = text.line(at: range.lowerBound)
     let blocks = text.blocks(around: line)
     let before = text.string(text.excerpt(around: range).lowerBound..<range.lowerBound)
-    // Even a workload, such as a DaemonSet, may edit the static pods of its node.
-    let editsManifest =
-      blocks.last?.lines.contains { text.string(ofLine: $0).hasSubstring("kubernetes/manifests") }
-      == true
+    func hasNearby(_ path: String) -> Bool {
+      blocks.last?.lines.contains { text.string(ofLine: $0).hasSubstring(path) } == true
+    }
     if Self.installsOtherProgram(blocks, before: before, in: text) { return nil }
-    if !editsManifest, Self.isInOtherObject(blocks, in: text) { return nil }
+
+    // Even a workload, such as a DaemonSet, may edit a static pod. Mounting their directory does not show that.
+    let namesStaticPod = name.setting.components.contains {
+      hasNearby("kubernetes/manifests/\($0.program)")
+    }
+    if !namesStaticPod, Self.isInOtherObject(blocks, in: text) { return nil }
 
     let setting = name.setting
     if setting.selectsDatastore {
@@ -56,6 +60,7 @@ struct SettingOwner {
     guard !programs.isEmpty else {
       // Only a whole flag of Kubernetes says enough by itself, and then it may be for any of its components.
       guard name.hasWholeFlag, !needsOwnComponent, setting.components != [.etcd] else { return nil }
+      let editsManifest = hasNearby("kubernetes/manifests")
       let isAPIServerFlag = setting == .etcdServers && name.isFlag
       self.init(components: setting.components, isUnambiguous: editsManifest || isAPIServerFlag)
       return

@@ -47,7 +47,9 @@ enum FileRules {
   /// Takes no facts from a program in a scan, such as a Vagrantfile, because its commands and counts cannot be
   /// trusted. It is still searched for deciding settings.
   private static func program(_ file: ExaminedFile) -> FileDecision? {
-    guard !file.isNamed, SourceCodeDetector.isProgram(file.file.name) else { return nil }
+    // `--strict` requires a Vagrantfile to be readable, because it may create the machines.
+    let isScanned = file.file.name == "Vagrantfile" ? !file.isNamed : file.root != nil
+    guard isScanned, SourceCodeDetector.isProgram(file.file.name) else { return nil }
     return .notEvaluated(reason: UnsupportedConfig.reason(for: file.input))
   }
 
