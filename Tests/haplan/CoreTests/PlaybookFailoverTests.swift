@@ -46,6 +46,9 @@ import Testing
         "  kube-scheduler-arg: [\(timings.joined(separator: ", "))]"),
       flags: "--failover 20s", exits: 0, says: "Failover up to 20 s"),
     Row(
+      "arguments with an expression", inventory("extra_server_args: '\(otherArgument) {{ more }}'"),
+      flags: "--failover 40s", exits: 1, says: "error[requirement-unproven]"),
+    Row(
       "arguments that replace the config's list",
       inventory(
         "extra_server_args: \(otherArgument)",

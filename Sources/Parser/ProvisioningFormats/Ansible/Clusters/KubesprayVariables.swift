@@ -78,10 +78,13 @@ extension KubesprayReader {
     // A repeatable argument replaces the whole list in the config.
     let passed = Set(arguments.map(\.component))
     let configured = Self.ownFlagSets(in: serverConfigs).filter { !passed.contains($0.component) }
+    let hasExpression = (Self.flags + Self.configVariables).compactMap(clusterVariable).contains {
+      text(of: $0).string.hasSubstring("{{")
+    }
     for set in arguments + configured {
       // The search for unread settings finds any other place that sets the lease timings.
       let absence: FlagSet.Absence =
-        set.component.electsLeader
+        set.component.electsLeader && !hasExpression
         ? set.absence : .isUnknown("the servers may be started with additional flags")
       part.add(set.flags, of: set.component, .derived, at: set.anchor, absence: absence)
     }
