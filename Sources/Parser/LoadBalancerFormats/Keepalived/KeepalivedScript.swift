@@ -21,6 +21,8 @@ struct KeepalivedScript {
   private let words: [Substring]
   /// The words of the last statement, or of its last alternative.
   private let lastCommand: [Substring]
+  /// Whether a request is followed by `|| true`.
+  private let discardsFailure: Bool
   /// The ports that the script probes on its own machine, if they are known.
   let localPorts: Located<[Int]>?
   /// Whether the directive has a single command with a port, such as `nc -z localhost 6443`.
@@ -37,6 +39,10 @@ struct KeepalivedScript {
       lines?.last { !$0.allSatisfy(\.isWhitespace) } ?? command.joined(separator: " ")[...]
     let lastStatement = lastLine.split(separator: ";").last ?? ""
     lastCommand = Self.words(in: lastStatement.split(separator: "||").last ?? "")
+    discardsFailure = (lines ?? []).contains { line in
+      let alternative = Self.words(in: line.split(separator: "||").dropFirst().last ?? "")
+      return line.contains("https://") && ["true", ":"].contains(alternative.first)
+    }
     localPorts = ProbedPorts.read(directive, besides: input)
     isSingleProbe =
       command.contains { $0.hasSubstring("\(StandardPort.apiServer)") }
@@ -63,7 +69,7 @@ struct KeepalivedScript {
         && ["/healthz", "/livez", "/readyz", "/version", ":\(StandardPort.apiServer)"].contains(
           where: word.hasSubstring)
     }
-    if requestsAPI { return ignoresFailedRequest ? nil : true }
+    if requestsAPI { return discardsFailure || ignoresFailedRequest ? nil : true }
 
     let programs = Set(words.map { $0.split(separator: "/").last ?? "" })
     let mayRequest =

@@ -104,6 +104,7 @@ import Testing
   /// With real keepalived, the API stays down after each script that is not marked as working here.
   @Test(arguments: [
     (request, "up"), ("\(request) || exit 1\necho up", "up"), ("set -e\n\(request)\necho up", "up"),
+    ("\(request) || true\npidof haproxy || exit 1", "unknown"),
     ("pidof haproxy && \(request)", "up"), ("exec 3<>/dev/tcp/127.0.0.1/6443", "down"),
     ("\(request) || killall -0 haproxy", "unknown"), ("\(request) || echo down", "unknown"),
     ("\(request)\nexit 0", "unknown"), ("curl -sf http://127.0.0.1:8404/healthz", "unknown"),
