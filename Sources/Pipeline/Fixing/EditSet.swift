@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import Syntax
 
 /// A set of non-overlapping edits to several files. It also maps ranges to their edited positions.
@@ -119,17 +120,4 @@ struct EditSet {
 
 extension TextEdit {
   fileprivate func isInsertion(at offset: Int) -> Bool { span.range.isEmpty && span.end == offset }
-}
-
-extension RandomAccessCollection where Index == Int {
-  /// Returns the index of the first element that meets a condition, which all later ones must meet too.
-  fileprivate func partitioningIndex(where isPast: (Element) -> Bool) -> Int {
-    var low = 0
-    var high = count
-    while low < high {
-      let middle = (low + high) / 2
-      if isPast(self[middle]) { high = middle } else { low = middle + 1 }
-    }
-    return low
-  }
 }

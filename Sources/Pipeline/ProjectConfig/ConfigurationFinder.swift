@@ -57,19 +57,7 @@ package struct ConfigurationFinder {
 
   /// Returns an absolute path without `.` and `..` segments.
   package mutating func absolute(_ path: String) -> String {
-    let slash = UInt8(ascii: "/")
-    var bytes: [UInt8] = []
-    let whole = path.utf8.first == slash ? path : "\(currentDirectory)/\(path)"
-    for segment in Array(whole.utf8).split(separator: slash) {
-      if segment.elementsEqual(".".utf8) { continue }
-      if segment.elementsEqual("..".utf8) {
-        bytes.removeSubrange((bytes.lastIndex(of: slash) ?? 0)...)
-      } else {
-        bytes.append(slash)
-        bytes += segment
-      }
-    }
-    return bytes.isEmpty ? "/" : String(decoding: bytes, as: UTF8.self)
+    PathName.absolute(path, in: currentDirectory)
   }
 
   /// Searches upward as far as the repository root. World-writable parents are skipped, because any

@@ -29,7 +29,7 @@ import Testing
     return arrows
   }()
 
-  /// The libraries that each module may import.
+  /// The libraries that each module may import, besides Algorithms.
   static let libraries: [String: Set<String>] = [
     "Syntax": ["FoundationEssentials", "Foundation"],
     "SystemCalls": ["Dispatch", "Subprocess", "Synchronization", "System", "SystemPackage"],
@@ -58,7 +58,7 @@ import Testing
     for (target, files) in Dictionary(grouping: Sources.all, by: \.target) {
       let platforms = Self.callers.contains(target) ? Self.platforms : []
       let allowed = Self.reachable(from: [target]).union(Self.libraries[target] ?? []).union(
-        platforms)
+        platforms.union(["Algorithms"]))
       for file in files {
         #expect(Set(file.imports).subtracting(allowed) == [], "\(file.path)")
       }

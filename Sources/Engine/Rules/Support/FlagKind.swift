@@ -1,3 +1,4 @@
+import Algorithms
 import ClusterModel
 import Syntax
 
@@ -360,9 +361,6 @@ struct FlagKind: Sendable {
 
   /// Removes surrounding whitespace and quotes, which units and lists often leave in a value.
   private static func trimmed(_ text: String, of edges: String = " \t\"'") -> String {
-    var text = Substring(text)
-    while let first = text.first, edges.contains(first) { text = text.dropFirst() }
-    while let last = text.last, edges.contains(last) { text = text.dropLast() }
-    return String(text)
+    String(text.trimming(while: edges.contains))
   }
 }

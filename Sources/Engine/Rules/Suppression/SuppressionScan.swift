@@ -1,3 +1,4 @@
+internal import Algorithms
 package import Syntax
 
 /// Finds the suppressions in a file: `#` comments in any format, including embedded documents, and
@@ -140,10 +141,7 @@ package struct SuppressionScan {
   }
 
   private func trimmed(_ range: Range<Int>) -> Range<Int> {
-    var (start, end) = (range.lowerBound, range.upperBound)
-    while start < end, file.bytes[start] <= 0x20 { start += 1 }
-    while end > start, file.bytes[end - 1] <= 0x20 { end -= 1 }
-    return start..<end
+    range.trimming { file.bytes[$0] <= 0x20 }
   }
 
   /// Splits a reason into its expiry (`until=2027-01-31`, at any position) and the remaining text.

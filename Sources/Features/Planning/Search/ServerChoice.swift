@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import ClusterModel
 internal import Syntax
 
@@ -135,7 +136,7 @@ struct ServerChoice {
     let names = picks.map { $0.machine.names(at: failure.className) }
     let used = names.flatMap(\.self).uniqued
     // A server without a domain of this type may be in any, so it is always lost.
-    return used.combinations(of: min(failure.count, used.count)).allSatisfy { down in
+    return used.combinations(ofCount: min(failure.count, used.count)).allSatisfy { down in
       survives(
         goal, losing: failures.dropFirst(),
         lost: lost.union(names.indices.filter { names[$0].allSatisfy(down.contains) }))
@@ -174,16 +175,6 @@ extension PlanRequest {
       guard servers?.levels.contains(failure.className) == true else { return false }
       let names = zones.flatMap(\.machines).map { $0.names(at: failure.className) }
       return names.allSatisfy { $0.count < 2 } && Set(names.joined()).count <= 2 * failure.count
-    }
-  }
-}
-
-extension Array {
-  /// Returns every choice of `size` elements.
-  func combinations(of size: Int) -> [[Element]] {
-    guard size > 0 else { return [[]] }
-    return indices.dropLast(size - 1).flatMap { index in
-      Array(self[(index + 1)...]).combinations(of: size - 1).map { [self[index]] + $0 }
     }
   }
 }

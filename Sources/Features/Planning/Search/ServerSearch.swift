@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import ClusterModel
 
 /// Runs the searches for a request. For a server list, these settle which failure-domain types the plan
@@ -57,7 +58,7 @@ struct ServerSearch {
         isComplete = false
         break
       }
-      for moved in Array(running.reversed()).combinations(of: count) {
+      for moved in Array(running.reversed()).combinations(ofCount: count) {
         var without = request
         for zone in without.zones.indices where count > 0 {
           without.zones[zone].machines.removeAll { moved.contains($0.name) }

@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import ClusterModel
 
 /// Decides by counting whether a placement survives failures. Apart from zones, each failure
@@ -104,7 +105,7 @@ struct SurvivalTest {
   private func workingServerCount(_ failures: Failures, _ zones: [ZoneLoad]) -> Int {
     let members = endpoints == .local ? failures.members : 0
     guard members > 0 else { return remaining(zones.map(\.controlPlane), failures.zones) }
-    return zones.combinations(of: max(0, zones.count - failures.zones)).map { left in
+    return zones.combinations(ofCount: max(0, zones.count - failures.zones)).map { left in
       let stacked = left.reduce(0) { $0 + $1.stacked }
       let nodesWithoutEtcd = left.reduce(0) { $0 + $1.nodesWithoutEtcd }
       return nodesWithoutEtcd + max(0, stacked - members)

@@ -1,3 +1,4 @@
+internal import Algorithms
 public import Syntax
 
 /// A command-line flag as its component parses it.
@@ -69,8 +70,7 @@ public struct Flag: Sendable, Hashable {
     var parts: [Located<String>] = []
     let bytes = Array(text.utf8)
     for piece in bytes.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false) {
-      var trimmed = piece.drop(while: \.isBlank)
-      while trimmed.last?.isBlank == true { trimmed.removeLast() }
+      let trimmed = piece.trimming(while: \.isBlank)
       guard !trimmed.isEmpty else { continue }
       let start = Int(valueSpan.start) + trimmed.startIndex
       let span = isVerbatim ? Span(valueSpan.file, start, start + trimmed.count) : valueSpan

@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import FormatSupport
 internal import Syntax
 
@@ -49,9 +50,7 @@ extension EtcdMembersText {
   }
 
   static func trimmed(_ range: Range<Int>, _ file: SourceFile) -> Range<Int> {
-    let text = range.drop(while: file.isWhitespace)
-    let end = text.last { !file.isWhitespace(at: $0) }.map { $0 + 1 } ?? text.lowerBound
-    return text.lowerBound..<end
+    range.trimming(while: file.isWhitespace)
   }
 }
 

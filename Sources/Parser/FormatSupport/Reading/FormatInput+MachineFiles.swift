@@ -44,21 +44,6 @@ extension FormatInput {
 }
 
 extension PathName {
-  /// Returns a path without `.` segments, and with `..` resolved where possible.
-  package static func normalized(_ path: String) -> String {
-    var segments: [Substring] = []
-    for segment in path.split(separator: "/") where segment != "." {
-      if segment == "..", let last = segments.last, last != ".." {
-        segments.removeLast()
-      } else {
-        segments.append(segment)
-      }
-    }
-    let joined = segments.joined(separator: "/")
-    if path.hasPrefix("/") { return "/\(joined)" }
-    return joined.isEmpty ? "." : joined
-  }
-
   /// Returns whether a file name ends in `.yaml` or `.yml`.
   package static func isYAML(_ name: String) -> Bool {
     name.hasSuffix(".yml") || name.hasSuffix(".yaml")

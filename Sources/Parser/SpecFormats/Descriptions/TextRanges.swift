@@ -1,18 +1,11 @@
+internal import Algorithms
 internal import Syntax
 
 /// Parts of one file, as sorted and disjoint ranges.
 struct TextRanges {
-  private var ranges: [Range<Int>] = []
+  private let ranges: RangeSet<Int>.Ranges
 
-  init(_ spans: [Span]) {
-    for range in spans.sorted().map(\.range) where !range.isEmpty {
-      if let last = ranges.last, range.lowerBound <= last.upperBound {
-        ranges[ranges.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
-      } else {
-        ranges.append(range)
-      }
-    }
-  }
+  init(_ spans: [Span]) { ranges = RangeSet(spans.map(\.range)).ranges }
 
   func overlaps(_ span: Span) -> Bool { firstRange(overlapping: span) != nil }
 
@@ -22,14 +15,8 @@ struct TextRanges {
   }
 
   private func firstRange(overlapping span: Span) -> Range<Int>? {
-    // Binary search for the first range that ends after the span starts.
-    var low = 0
-    var high = ranges.count
-    while low < high {
-      let middle = (low + high) / 2
-      if ranges[middle].upperBound <= span.start { low = middle + 1 } else { high = middle }
-    }
-    return low < ranges.count && ranges[low].overlaps(span.range) ? ranges[low] : nil
+    let next = ranges.partitioningIndex { $0.upperBound > span.start }
+    return ranges[next...].prefix(1).first(where: span.range.overlaps)
   }
 }
 

@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import ClusterModel
 internal import FaultTolerance
 internal import OutputSupport
@@ -218,10 +219,5 @@ struct ElementNames {
 
 extension Substring {
   /// The text without leading or trailing spaces and tabs.
-  package var trimmingBlanks: String {
-    var text = self
-    while let first = text.first, first == " " || first == "\t" { text.removeFirst() }
-    while let last = text.last, last == " " || last == "\t" { text.removeLast() }
-    return String(text)
-  }
+  package var trimmingBlanks: String { String(trimming(while: " \t".contains)) }
 }

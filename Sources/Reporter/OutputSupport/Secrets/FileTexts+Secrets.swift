@@ -1,3 +1,4 @@
+internal import Algorithms
 package import Rules
 package import Syntax
 
@@ -18,12 +19,8 @@ extension FileTexts {
 
     /// Returns the secrets that overlap or touch a range.
     func secretsTouching(_ range: Range<Int>) -> ArraySlice<Range<Int>> {
-      var (low, high) = (0, ranges.count)
-      while low < high {
-        let middle = (low + high) / 2
-        if ranges[middle].upperBound < range.lowerBound { low = middle + 1 } else { high = middle }
-      }
-      return ranges[low...].prefix { $0.lowerBound <= range.upperBound }
+      let first = ranges.partitioningIndex { $0.upperBound >= range.lowerBound }
+      return ranges[first...].prefix { $0.lowerBound <= range.upperBound }
     }
   }
 

@@ -29,15 +29,7 @@ struct SecretScanner {
       scanner.examine(hint, at: offset)
       scanner.cursor = max(scanner.cursor, offset + 1)
     }
-    var ranges: [Range<Int>] = []
-    for range in scanner.found.sorted(by: { $0.lowerBound < $1.lowerBound }) {
-      if let last = ranges.last, range.lowerBound <= last.upperBound {
-        ranges[ranges.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
-      } else {
-        ranges.append(range)
-      }
-    }
-    return ranges
+    return Array(RangeSet(scanner.found).ranges)
   }
 
   /// This loop is all that runs on a text without secrets. Setting bit 5 lowercases a letter.

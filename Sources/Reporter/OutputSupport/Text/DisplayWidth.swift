@@ -1,3 +1,5 @@
+internal import Algorithms
+
 /// Measures text in terminal columns.
 package enum DisplayWidth {
   /// Returns 0 for combining and format characters, 2 for wide characters, and otherwise 1.
@@ -18,14 +20,8 @@ package enum DisplayWidth {
   }
 
   private static func isWide(_ value: UInt32) -> Bool {
-    guard value >= 0x1100 else { return false }
-    var low = 0
-    var high = wideRanges.count
-    while low < high {
-      let middle = (low + high) / 2
-      if value > wideRanges[middle].upperBound { low = middle + 1 } else { high = middle }
-    }
-    return low < wideRanges.count && wideRanges[low].contains(value)
+    let next = wideRanges.partitioningIndex { $0.upperBound >= value }
+    return wideRanges[next...].first?.contains(value) == true
   }
 
   /// East_Asian_Width W and F (UAX #11, Unicode 14.0.0); unassigned gaps between wide ones are wide.

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// The directory that CI reports and diffs make paths relative to: the repository root, or else the
 /// working directory.
 package struct SourceRoot: Sendable {
@@ -24,14 +26,7 @@ package struct SourceRoot: Sendable {
   }
 
   /// The absolute path, without `.` and `..`.
-  package func absolute(_ path: String) -> String {
-    var segments: [Substring] = []
-    let whole = path.hasPrefix("/") ? path : "\(directory)/\(path)"
-    for segment in whole.split(separator: "/") where segment != "." {
-      if segment == ".." { _ = segments.popLast() } else { segments.append(segment) }
-    }
-    return "/" + segments.joined(separator: "/")
-  }
+  package func absolute(_ path: String) -> String { PathName.absolute(path, in: directory) }
 
   /// Returns the path for a diff header: relative to the root, or else to `/`.
   package func nameInDiff(_ path: String) -> String {

@@ -1,3 +1,4 @@
+internal import Algorithms
 package import Syntax
 
 /// A byte-exact unified diff with three lines of context, for `git apply` and `patch -p1`. A patch
@@ -86,18 +87,10 @@ package struct UnifiedDiff {
 
   /// Groups changes into hunks, joining those whose context touches.
   private func grouped(_ changes: [LineDiff.Change]) -> [[LineDiff.Change]] {
-    var groups: [[LineDiff.Change]] = []
-    for change in changes {
-      if let last = groups.last?.last,
-        change.old.lowerBound - last.old.upperBound <= 2 * Self.contextLines,
-        (last.old.upperBound..<change.old.lowerBound).allSatisfy(isPrintable)
-      {
-        groups[groups.count - 1].append(change)
-      } else {
-        groups.append([change])
-      }
-    }
-    return groups
+    changes.chunked { last, change in
+      let between = last.old.upperBound..<change.old.lowerBound
+      return between.count <= 2 * Self.contextLines && between.allSatisfy(isPrintable)
+    }.map(Array.init)
   }
 
   private mutating func append(_ group: [LineDiff.Change]) {

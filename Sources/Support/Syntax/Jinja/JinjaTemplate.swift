@@ -1,3 +1,5 @@
+internal import Algorithms
+
 /// A Jinja template, split into its text and its tags, with white space removed as Ansible does.
 package struct JinjaTemplate {
   /// A run of text or a tag, with its range in the source.
@@ -71,9 +73,5 @@ package struct JinjaTemplate {
 
 extension Substring {
   /// The text without leading and trailing white space.
-  package var trimmed: Substring {
-    var text = drop(while: \.isWhitespace)
-    while text.last?.isWhitespace == true { text.removeLast() }
-    return text
-  }
+  package var trimmed: Substring { trimming(while: \.isWhitespace) }
 }

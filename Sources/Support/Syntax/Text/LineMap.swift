@@ -1,3 +1,5 @@
+internal import Algorithms
+
 /// Converts byte offsets to lines and columns. Only LF and CRLF end a line; as in editors, NEL and
 /// the Unicode separators do not.
 public struct LineMap: Sendable {
@@ -21,7 +23,7 @@ public struct LineMap: Sendable {
   /// Unicode scalars and exclude a byte order mark.
   public func position(of offset: Int) -> Position {
     let offset = min(max(offset, lineStarts[0]), bytes.count)
-    let line = lineIndex(of: offset)
+    let line = lineStarts.partitioningIndex { $0 > offset } - 1
     // In valid UTF-8, every byte except a continuation byte starts a scalar.
     let column = bytes[min(lineStarts[line], offset)..<offset].count { $0 & 0xC0 != 0x80 }
     return Position(line: line + 1, column: column + 1, offset: offset)
@@ -34,16 +36,6 @@ public struct LineMap: Sendable {
     var end = line < lineStarts.count ? lineStarts[line] - 1 : bytes.count
     if end > start, line < lineStarts.count, bytes[end - 1] == UInt8(ascii: "\r") { end -= 1 }
     return start..<max(start, end)
-  }
-
-  private func lineIndex(of offset: Int) -> Int {
-    var low = 0
-    var high = lineStarts.count
-    while high - low > 1 {
-      let middle = (low + high) / 2
-      if lineStarts[middle] <= offset { low = middle } else { high = middle }
-    }
-    return low
   }
 }
 

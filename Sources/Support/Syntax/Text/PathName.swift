@@ -39,6 +39,24 @@ package enum PathName {
     return path.offset(ofLast: "/").map { path.slice(from: $0 + 1) } ?? path
   }
 
+  /// Returns a path without `.` segments, and with `..` resolved where possible.
+  package static func normalized(_ path: String) -> String {
+    let isAbsolute = path.hasPrefix("/")
+    var segments: [String] = []
+    for segment in path.words(separatedBy: "/") where segment != "." {
+      let goesUp = segment == ".." && (isAbsolute || segments.last ?? ".." != "..")
+      if goesUp { _ = segments.popLast() } else { segments.append(segment) }
+    }
+    let joined = segments.joined(separator: "/")
+    if isAbsolute { return "/\(joined)" }
+    return joined.isEmpty ? "." : joined
+  }
+
+  /// Returns the normalized absolute form of a path, which may be relative to an absolute directory.
+  package static func absolute(_ path: String, in directory: String) -> String {
+    normalized(path.hasPrefix("/") ? path : "\(directory)/\(path)")
+  }
+
   /// Returns the deepest directory that contains all the paths.
   package static func common(_ paths: [String]) -> String {
     if paths.count == 1, !paths[0].isEmpty { return paths[0] }

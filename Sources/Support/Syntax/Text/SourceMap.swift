@@ -1,3 +1,5 @@
+internal import Algorithms
+
 /// Maps positions in a filtered text back to the input that it was taken from.
 public struct SourceMap: Sendable {
   /// The original position of the byte at `keptOffset`. Consecutive bytes follow up to the next anchor.
@@ -21,17 +23,12 @@ public struct SourceMap: Sendable {
   public func position(of offset: Int, in lines: LineMap, isEnd: Bool = false) -> Position {
     let kept = lines.position(of: offset)
     let byte = isEnd ? kept.offset - 1 : kept.offset
-    var (low, high) = (0, anchors.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if anchors[middle].keptOffset <= byte { low = middle + 1 } else { high = middle }
-    }
-    guard low > 0 else { return kept }
-    let original = anchors[low - 1].original
-    let start = lines.position(of: anchors[low - 1].keptOffset)
+    let next = anchors.partitioningIndex { $0.keptOffset > byte }
+    guard let anchor = anchors[..<next].last else { return kept }
+    let (original, start) = (anchor.original, lines.position(of: anchor.keptOffset))
     return Position(
       line: original.line + kept.line - start.line,
       column: kept.line == start.line ? original.column + kept.column - start.column : kept.column,
-      offset: original.offset + kept.offset - anchors[low - 1].keptOffset)
+      offset: original.offset + kept.offset - anchor.keptOffset)
   }
 }

@@ -1,3 +1,5 @@
+internal import Algorithms
+
 /// A value that has not been filled in, such as `$(X)`, `${X}`, `<x>`, `{{ x }}`, a bare uppercase
 /// marker or a documentation address.
 public struct Placeholder: Hashable, Sendable {
@@ -208,7 +210,7 @@ public struct Placeholder: Hashable, Sendable {
     guard let mark = text.first, mark == text.last, "#@%_".utf8.contains(mark),
       mark != UInt8(ascii: "_") || text.count > 4
     else { return false }
-    let word = text.drop { $0 == mark }.reversed().drop { $0 == mark }
+    let word = text.trimming { $0 == mark }
     return !word.isEmpty && word.allSatisfy { $0.isNamePart || $0 == 0x2D }
   }
 
@@ -231,9 +233,7 @@ public struct Placeholder: Hashable, Sendable {
     }
     guard !text.hasPrefix("TLS_") else { return false }
     return text.fields(at: "_").contains { part in
-      var part = part
-      while let last = part.last, last.isNumber { part = part.dropLast() }
-      return markerParts.contains(String(part))
+      markerParts.contains(String(part.trimmingSuffix(while: \.isNumber)))
     }
   }
 

@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import FormatSupport
 package import Syntax
 
@@ -76,9 +77,7 @@ package struct INIInventoryReader {
   private static let terminatorLines: Set<String> = ["exit", "logout", "EOF", "EOT", "END"]
 
   private func trimmed(_ range: Range<Int>) -> Range<Int> {
-    let text = range.drop { isSpace(file.bytes[$0]) }
-    return text
-      .lowerBound..<(text.last { !isSpace(file.bytes[$0]) }.map { $0 + 1 } ?? text.lowerBound)
+    range.trimming { isSpace(file.bytes[$0]) }
   }
 
   private func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || (0x09...0x0D).contains(byte) }
