@@ -226,9 +226,14 @@ import Testing
     let goals = try #require(assessment.goals(asking: [asked]))
     let improvement = Improvement(assessment, goals)
     let best = try #require(improvement.best)
-    #expect(best.count == 2 && best.addsDomains && best.voters == [1, 1, 1, 1, 1])
+    func votersPerZone(_ option: Improvement.Option) -> [Int] {
+      let cluster = option.cluster
+      return cluster.etcd.voters.grouped { cluster.places($0.domains, on: $0.node).map(\.names) }
+        .map(\.count)
+    }
+    #expect(best.count == 2 && best.addsDomains && votersPerZone(best) == [1, 1, 1, 1, 1])
     let next = try #require(improvement.next)
-    #expect(next.count == 6 && !next.addsDomains && next.voters == [3, 3, 3])
+    #expect(next.count == 6 && !next.addsDomains && votersPerZone(next) == [3, 3, 3])
   }
 
   /// Two sites are not enough, but a single etcd member in a third site is.

@@ -31,7 +31,7 @@ import Testing
       Requirements.Failures(className: name, count: count)
     }
     #expect(five.survives(zoneAndNode, service: .controlPlane) == .survives)
-    #expect(five.duringMaintenance([zoneAndNode[0]], service: .controlPlane) == .survives)
+    #expect(five.survives([zoneAndNode[0]].withDrainedNode, service: .controlPlane) == .survives)
     let three = Assessment(cluster("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked"))
     let witness: [Element] = ["zone:a", "node:master-2"]
     #expect(three.survives(zoneAndNode, service: .controlPlane) == .fails(witness: witness))

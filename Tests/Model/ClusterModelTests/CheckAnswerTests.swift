@@ -88,7 +88,7 @@ import Testing
     let span = Span(FileID(0), 0, 0)
     var check = HealthCheck(
       kind: .stated(item.kind, span), interval: .defaulted(2000), fall: .defaulted(3),
-      rise: .defaulted(2), span: span)
+      span: span)
     check.method = .stated(item.method, span)
     check.path = .stated(item.path, span)
     check.expectation = Expectation(statuses: item.expected)

@@ -36,7 +36,7 @@ import Testing
     #expect(check.kind.value == .https)
     #expect(check.path?.value == "/healthz")
     #expect(check.path?.span.map { read.file.text($0) } == "/healthz")
-    #expect(check.interval.value == 10_000 && check.fall.value == 2 && check.rise.value == 2)
+    #expect(check.interval.value == 10_000 && check.fall.value == 2)
     #expect(check.interval.span.map { read.file.text($0) } == "10s")
     // Without `timeout check`, the timeout is one interval.
     #expect(check.detection == 40_000)

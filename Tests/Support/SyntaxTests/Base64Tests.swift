@@ -4,7 +4,6 @@ import Testing
 struct Base64Tests {
   @Test(arguments: [("", ""), ("f", "Zg=="), ("fo", "Zm8="), ("foobar", "Zm9vYmFy")])
   func `the test vectors of RFC 4648 match`(plain: String, encoded: String) {
-    #expect(Base64.encoded(Array(plain.utf8)) == encoded)
     #expect(Base64.decoded(Array(encoded.utf8)) == Array(plain.utf8))
   }
 

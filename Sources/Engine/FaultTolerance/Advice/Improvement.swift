@@ -10,9 +10,6 @@ package struct Improvement: Sendable {
     package let changes: [TopologyChange]
     /// The cluster after the changes.
     package let cluster: Cluster
-    /// The resulting number of voting members per failure domain, in descending order; empty
-    /// without failure domains.
-    package let voters: [Int]
     /// If the goals are met one at a time, the improvement for each, which starts from the result of the
     /// previous one. Empty if one search found all of the changes.
     var stages: [Improvement] = []
@@ -111,9 +108,7 @@ package struct Improvement: Sendable {
 
   /// Returns an option with only some of the changes, which need not meet the goals.
   package func option(limitedTo changes: [TopologyChange]) -> Option? {
-    TopologyEditor.result(of: changes, search.layout).map {
-      Option(changes: changes, cluster: $0, voters: [])
-    }
+    TopologyEditor.result(of: changes, search.layout).map { Option(changes: changes, cluster: $0) }
   }
 
   /// The cluster before any change.

@@ -299,8 +299,7 @@ struct ImprovementSearch: Sendable {
     let result = verifier.evaluate(cluster) { $0.keeps(goals) }
     if case .causesErrors(let rules) = result, blockingRules.isEmpty { blockingRules = rules }
     guard result == .verified else { return nil }
-    return Improvement.Option(
-      changes: changes, cluster: cluster, voters: cluster.voterSpread(at: layout.level))
+    return Improvement.Option(changes: changes, cluster: cluster)
   }
 
   /// Returns the changes with the fixes to settings that their result needs. Those are never a choice.

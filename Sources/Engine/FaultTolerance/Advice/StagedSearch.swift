@@ -38,8 +38,7 @@ struct StagedSearch {
       blockingRules = []
     }
     option = Improvement.Option(
-      changes: stages.flatMap { $0.best?.changes ?? [] }, cluster: cluster,
-      voters: cluster.voterSpread(at: goals.level(in: original)), stages: stages)
+      changes: stages.flatMap { $0.best?.changes ?? [] }, cluster: cluster, stages: stages)
   }
 
   /// Returns the sets of goals to try for the next stage. The widest failure-domain type comes first,
@@ -66,18 +65,5 @@ extension ImprovementGoals {
       unmet: part, kept: kept + unmet.filter { !open.contains($0) },
       unavailability: part.count == open.count ? unavailability : nil, isRequirement: isRequirement,
       oddMemberCounts: oddMemberCounts, preferred: preferred)
-  }
-}
-
-extension Cluster {
-  /// Returns the number of voting members in each failure domain of a level, in descending order.
-  func voterSpread(at level: String?) -> [Int] {
-    var voters: [[String]: Int] = [:]
-    for member in etcd.voters {
-      if let place = places(member.domains, on: member.node).first(where: { $0.level == level }) {
-        voters[place.names, default: 0] += 1
-      }
-    }
-    return voters.values.sorted(by: >)
   }
 }

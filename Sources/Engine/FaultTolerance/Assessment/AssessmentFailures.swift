@@ -47,13 +47,6 @@ extension Assessment {
     return survivesWorstCase ? .survives : .unknown(reason(unplacedAt: levels))
   }
 
-  /// Returns whether a service survives these failures while any one node is drained.
-  package func duringMaintenance(
-    _ failures: [Requirements.Failures], service: Service
-  ) -> Survival {
-    survives(failures.withDrainedNode, service: service)
-  }
-
   /// Returns whether these failures can take down every load balancer of a list that may be incomplete.
   func canLoseFoundBalancers(to failures: [Requirements.Failures]) -> Bool {
     // A search that exceeds the budget proves no survival, so it counts as a loss.

@@ -36,7 +36,7 @@ enum RecommendedTimings {
   static func haproxyCheck(at span: Span) -> HealthCheck {
     var check = HealthCheck(
       kind: .defaulted(.https), interval: .defaulted(Int64(checkSeconds) * 1000),
-      fall: .defaulted(checkFailures), rise: .defaulted(checkSuccesses), span: span)
+      fall: .defaulted(checkFailures), span: span)
     check.path = .defaulted("/readyz")
     check.timeout = .defaulted(Int64(checkTimeoutSeconds) * 1000)
     check.closesConnections = true

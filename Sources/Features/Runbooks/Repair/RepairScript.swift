@@ -14,7 +14,6 @@ package struct RepairScript: Sendable {
     package let isIrreversible: Bool
   }
 
-  package let tool: ManagingTool
   package let state: RepairProcedure.State
   package let steps: [Step]
   package let link: String
@@ -80,7 +79,7 @@ struct RepairSubjects {
           commands: [check.run].compactMap(\.self), isIrreversible: false))
     }
     return RepairScript(
-      tool: tool, state: state, steps: steps, link: procedure.link,
+      state: state, steps: steps, link: procedure.link,
       isTested: procedure.isTested, owner: procedure.owner)
   }
 

@@ -45,8 +45,6 @@ public struct HealthCheck: Sendable {
   public var retryInterval: Fact<Int64>?
   /// The number of consecutive failures that mark a backend down.
   public var fall: Fact<Int>
-  /// The number of consecutive successes that mark a backend up again.
-  public var rise: Fact<Int>
   /// The timeout of one check in milliseconds; `nil` if the load balancer defines none.
   public var timeout: Fact<Int64>?
   /// The time in milliseconds that a check waits for a connection, if that differs from `timeout`.
@@ -58,12 +56,11 @@ public struct HealthCheck: Sendable {
   public var span: Span
 
   public init(
-    kind: Fact<Kind>, interval: Fact<Int64>, fall: Fact<Int>, rise: Fact<Int>, span: Span
+    kind: Fact<Kind>, interval: Fact<Int64>, fall: Fact<Int>, span: Span
   ) {
     self.kind = kind
     self.interval = interval
     self.fall = fall
-    self.rise = rise
     self.span = span
   }
 

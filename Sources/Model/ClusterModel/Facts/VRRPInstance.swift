@@ -98,7 +98,6 @@ public struct VRRPScript: Sendable {
   public var interval: Fact<Int64> = .defaulted(1000)
   /// The number of consecutive failures that mark the script as failed. The default is 1.
   public var fall: Fact<Int> = .defaulted(1)
-  public var rise: Fact<Int> = .defaulted(1)
   /// The script's probe of the local API server, if its command shows one.
   public var check: HealthCheck?
   /// The host of the URL in the script's command.

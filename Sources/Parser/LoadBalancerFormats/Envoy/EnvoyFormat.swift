@@ -142,15 +142,14 @@ struct EnvoyReader {
         kind: .stated(isWatched ? .passive : .none, name),
         interval: .unknown("no health check is configured"),
         fall: .unknown("no health check is configured"),
-        rise: .unknown("no health check is configured"), span: name)
+        span: name)
     }
     let isTLS = ["transport_socket", "transport_socket_matches", "tls_context"].contains {
       cluster[$0] != nil
     }
     var check = HealthCheck(
       kind: kind(of: item, isTLS: isTLS), interval: duration(item["interval"]),
-      fall: count(item["unhealthy_threshold"]), rise: count(item["healthy_threshold"]),
-      span: item.span)
+      fall: count(item["unhealthy_threshold"]), span: item.span)
     if let timeout = item["timeout"] { check.timeout = duration(timeout) }
     if let other = item["alt_port"] { check.port = port(other) }
     // Below `healthy_panic_threshold`, 50% by default, Envoy routes to all hosts.

@@ -111,7 +111,6 @@ struct HAProxySettings {
       kind: kind(of: server),
       interval: unknownIfDefaultsMissing(options.time("inter", default: 2000)),
       fall: unknownIfDefaultsMissing(options.count("fall", default: 3)),
-      rise: unknownIfDefaultsMissing(options.count("rise", default: 2)),
       span: span(of: server))
     if let fastInterval = options.values["fastinter"] {
       result.retryInterval = fastInterval.fact(HAProxyTime.milliseconds)

@@ -325,7 +325,8 @@ struct KeepalivedReader {
       script.interval = value(word, Self.milliseconds)
     }
     if let word = block.last("fall")?.argument { script.fall = value(word) { Int($0) } }
-    if let word = block.last("rise")?.argument { script.rise = value(word) { Int($0) } }
+    // No result depends on `rise`, but a placeholder in it is reported.
+    if let word = block.last("rise")?.argument { _ = known(word) }
     script.check = block.last("script").flatMap(Self.request)
     let text = block.last("script").map { KeepalivedScript($0, besides: facts.input) }
     script.probesOnlyAPIServer = text?.probesOnlyAPIServer == true

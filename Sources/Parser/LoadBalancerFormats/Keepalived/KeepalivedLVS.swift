@@ -69,15 +69,13 @@ extension KeepalivedReader {
         checkers.isEmpty
         ? .stated(.none, Self.place(of: real)) : .unknown("the server has several health checks")
       return HealthCheck(
-        kind: kind, interval: .defaulted(60_000), fall: .defaulted(2), rise: .defaulted(1),
-        span: Self.place(of: real))
+        kind: kind, interval: .defaulted(60_000), fall: .defaulted(2), span: Self.place(of: real))
     }
     let kind = Self.checkerKinds.first { $0.name == checker.name }?.kind
     var check = HealthCheck(
       kind: kind.map { .stated($0, checker.nameSpan) } ?? .unknown("\(checker.name)"),
       interval: seconds("delay_loop", in: [checker, real, server], default: 60_000),
-      fall: retries(in: [checker, real, server]).map { $0 + 1 }, rise: .defaulted(1),
-      span: checker.nameSpan)
+      fall: retries(in: [checker, real, server]).map { $0 + 1 }, span: checker.nameSpan)
     check.retryInterval = seconds(
       "delay_before_retry", in: [checker, real, server],
       default: kind == .http || kind == .https ? 3000 : 1000)
@@ -135,8 +133,7 @@ extension KeepalivedReader {
     var check = HealthCheck(
       kind: .stated(scheme == "http" ? .http : .https, place),
       interval: .unknown("a script runs the check"),
-      fall: .unknown("a script runs the check"), rise: .unknown("a script runs the check"),
-      span: place)
+      fall: .unknown("a script runs the check"), span: place)
     check.path = .stated(path.isEmpty ? "/" : String(path), place)
     check.expectation = Expectation(statuses: [100...399])
     return check

@@ -27,7 +27,7 @@ enum KubeVIPRouteCheck {
     let reason = "kube-vip's health check is not evaluated"
     return HealthCheck(
       kind: .unknown(reason), interval: .unknown(reason), fall: .unknown(reason),
-      rise: .defaulted(1), span: span)
+      span: span)
   }
 
   /// Returns the check of a URL. It is unknown unless it probes the API server on kube-vip's own node.

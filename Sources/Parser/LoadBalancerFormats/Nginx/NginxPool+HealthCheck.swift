@@ -23,7 +23,7 @@ extension NginxPool {
       }
     var check = HealthCheck(
       kind: kind, interval: time("proxy_connect_timeout", default: 60_000), fall: fall,
-      rise: .defaulted(1), span: server.directive.span)
+      span: server.directive.span)
     check.fastestDetectionSettings = "proxy_connect_timeout 2s"
     return check
   }
@@ -59,7 +59,6 @@ extension NginxPool {
       kind: .stated(kind(of: parameters), parameters.span),
       interval: parameters.fact("interval", parse: NginxTime.milliseconds) ?? .defaulted(5000),
       fall: parameters.integer("fails", default: 1),
-      rise: parameters.integer("passes", default: 1),
       span: parameters.span)
     check.timeout = time("health_check_timeout", default: 5000)
     // Findings about slow failure detection suggest these settings.
@@ -73,7 +72,6 @@ extension NginxPool {
       kind: .stated(kind(of: parameters), parameters.span),
       interval: parameters.integer("interval", default: 30_000),
       fall: parameters.integer("fall", default: 5),
-      rise: parameters.integer("rise", default: 2),
       span: parameters.span)
     check.timeout = parameters.integer("timeout", default: 1000)
     // Findings about slow failure detection suggest these settings.

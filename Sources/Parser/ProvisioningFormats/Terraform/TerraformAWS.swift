@@ -71,14 +71,13 @@ extension TerraformReader {
       var check = HealthCheck(
         kind: isHTTP
           ? .unknown("the health check uses the target group's protocol") : .defaulted(.tcp),
-        interval: .defaulted(30_000), fall: .defaulted(2), rise: .defaulted(5),
-        span: group.name.span)
+        interval: .defaulted(30_000), fall: .defaulted(2), span: group.name.span)
       check.fastestDetectionSettings = Self.fastestDetectionSettings
       return check
     }
     let check = TerraformCheck(
       body: block.body, span: block.type.span, defaultInterval: 30, defaultFall: 3,
-      defaultRise: 3, fastestDetectionSettings: Self.fastestDetectionSettings)
+      fastestDetectionSettings: Self.fastestDetectionSettings)
     var result = check.healthCheck(kind: check.kind(default: .http))
     result.failsOpen = true
     return result
@@ -108,7 +107,7 @@ extension TerraformReader {
   private func classicCheck(_ block: HCLBody.Block) -> HealthCheck {
     let check = TerraformCheck(
       body: block.body, span: block.type.span, defaultInterval: 30, defaultFall: 2,
-      defaultRise: 10, fastestDetectionSettings: Self.fastestDetectionSettings)
+      fastestDetectionSettings: Self.fastestDetectionSettings)
     guard let target = block.body["target"]?.text,
       let colon = target.value.firstIndex(of: ":")
     else { return check.healthCheck(kind: .unknown("Terraform computes the health check target")) }

@@ -13,11 +13,9 @@ struct TerraformCheck {
   var port = "port"
   var interval = "interval"
   var fall = "unhealthy_threshold"
-  var rise = "healthy_threshold"
   var timeout = "timeout"
   let defaultInterval: Int64
   let defaultFall: Int
-  let defaultRise: Int
   /// The fastest settings that the service allows.
   let fastestDetectionSettings: String
 
@@ -26,8 +24,7 @@ struct TerraformCheck {
     var check = HealthCheck(
       kind: kind ?? self.kind(default: .tcp),
       interval: seconds(interval, default: defaultInterval),
-      fall: count(fall, defaultFall), rise: count(rise, defaultRise),
-      span: span)
+      fall: count(fall, defaultFall), span: span)
     if check.kind.value == .http || check.kind.value == .https {
       check.path = body[path]?.textFact ?? .defaulted("/")
     }

@@ -15,9 +15,8 @@ extension TerraformReader {
       if let probe = resource("probe_id", of: rule) {
         fact.check = TerraformCheck(
           body: probe.body, span: probe.name.span, path: "request_path",
-          interval: "interval_in_seconds", fall: "probe_threshold", rise: "probe_threshold",
-          defaultInterval: 15, defaultFall: 1, defaultRise: 1,
-          fastestDetectionSettings: "interval_in_seconds = 5, probe_threshold = 2"
+          interval: "interval_in_seconds", fall: "probe_threshold", defaultInterval: 15,
+          defaultFall: 1, fastestDetectionSettings: "interval_in_seconds = 5, probe_threshold = 2"
         ).healthCheck()
       }
       return fact
@@ -81,7 +80,7 @@ extension TerraformReader {
     guard let found else { return nil }
     var result = TerraformCheck(
       body: check.body, span: found.block.type.span, interval: "check_interval_sec",
-      timeout: "timeout_sec", defaultInterval: 5, defaultFall: 2, defaultRise: 2,
+      timeout: "timeout_sec", defaultInterval: 5, defaultFall: 2,
       fastestDetectionSettings: "check_interval_sec = 2, timeout_sec = 2, unhealthy_threshold = 3"
     ).healthCheck(kind: .stated(found.kind, found.block.type.span))
     if found.kind == .http || found.kind == .https {
@@ -120,12 +119,11 @@ extension TerraformReader {
     guard let block = service.body.all("health_check").first else {
       return HealthCheck(
         kind: .defaulted(.tcp), interval: .defaulted(15_000), fall: .defaulted(3),
-        rise: .defaulted(1), span: service.name.span)
+        span: service.name.span)
     }
     let check = TerraformCheck(
       body: block.body, span: block.type.span, fall: "retries", defaultInterval: 15,
-      defaultFall: 3, defaultRise: 1,
-      fastestDetectionSettings: "interval = 3, timeout = 2, retries = 3")
+      defaultFall: 3, fastestDetectionSettings: "interval = 3, timeout = 2, retries = 3")
     guard let http = block.body.all("http").first, check.kind(default: .tcp).value == .http else {
       return check.healthCheck()
     }
@@ -149,7 +147,7 @@ extension TerraformReader {
     pattern.replacing("?", with: "0") + "-" + pattern.replacing("?", with: "9")
   }
 
-  /// The DigitalOcean load balancers. Health checks default to every 10 s, fall 3 and rise 5.
+  /// The DigitalOcean load balancers. Health checks default to every 10 s and three failures.
   var digitalOcean: [LoadBalancerFact] {
     resources.all("digitalocean_loadbalancer").compactMap { lb in
       let rules = lb.body.all("forwarding_rule")
@@ -167,7 +165,6 @@ extension TerraformReader {
         fact.check = TerraformCheck(
           body: block.body, span: block.type.span, interval: "check_interval_seconds",
           timeout: "response_timeout_seconds", defaultInterval: 10, defaultFall: 3,
-          defaultRise: 5,
           fastestDetectionSettings:
             "check_interval_seconds = 3, response_timeout_seconds = 3, unhealthy_threshold = 2"
         ).healthCheck()
@@ -197,7 +194,7 @@ extension TerraformReader {
           ? nil
           : HealthCheck(
             kind: .stated(.none, pool.name.span), interval: .defaulted(0), fall: .defaulted(0),
-            rise: .defaulted(0), span: pool.name.span))
+            span: pool.name.span))
       // The `HTTPS` protocol passes TLS through.
       fact.endsTLS = listener?.endsTLS("protocol", "TERMINATED_HTTPS", "HTTP")
       fact.mismatch = pool.endsTLS("protocol", "PROXY", "PROXYV2")
@@ -214,9 +211,8 @@ extension TerraformReader {
     // `max_retries` is the healthy threshold (octavia api/root_controller, HealthMonitor).
     return TerraformCheck(
       body: monitor.body, span: monitor.name.span, proto: "type", path: "url_path",
-      interval: "delay", fall: "max_retries_down", rise: "max_retries", defaultInterval: 5,
-      defaultFall: 3, defaultRise: 3,
-      fastestDetectionSettings: "delay = 2, timeout = 2, max_retries_down = 3"
+      interval: "delay", fall: "max_retries_down", defaultInterval: 5,
+      defaultFall: 3, fastestDetectionSettings: "delay = 2, timeout = 2, max_retries_down = 3"
     ).healthCheck()
   }
 }

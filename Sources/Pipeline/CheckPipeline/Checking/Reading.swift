@@ -16,8 +16,6 @@ package struct Reading: Sendable {
   /// The files, indexed by `FileID`.
   package let files: [SourceFile]
   package let namedFiles: Set<FileID>
-  /// The freshness of each input. Companion files have no entry.
-  package let freshness: [FileID: InputList.Freshness]
   package let sources: InputList.Sources
   /// The clusters that get a verdict.
   package let describedClusters: [Cluster]
@@ -217,7 +215,6 @@ extension Reading {
 
     return Reading(
       options: options, list: list, files: policy.files, namedFiles: list.namedFiles,
-      freshness: list.freshness,
       sources: list.sources, describedClusters: started.models.clusters,
       incompleteClusters: started.models.incompleteClusters, silentRules: started.silentRules,
       templates: templates, outcomes: outcomes, inputProblems: problems, notices: notices,

@@ -321,8 +321,6 @@ package struct ClusterReport: Sendable {
   package var formerName: String? { cluster.stated.formerName?.text }
   /// The headline of the summary.
   package var verdict: String { summary.headline }
-  /// The components that are unavailable right now, if any.
-  package var present: String? { summary.now }
 }
 
 extension CheckReport {

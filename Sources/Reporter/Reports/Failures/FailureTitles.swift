@@ -14,9 +14,6 @@ extension FailureList {
   /// The cluster whose failures the table lists.
   package var cluster: Cluster { assessment.cluster }
 
-  /// Returns the phrase for a failure as the first cell of a row.
-  func title(of failure: ReviewedFailure) -> String { capitalized(phrase(for: failure)) }
-
   /// Returns a phrase with a capital first letter, unless it starts with one of the user's names.
   func capitalized(_ phrase: String) -> String {
     let word = String(phrase.prefix { $0 != " " && $0 != "," })

@@ -14,7 +14,4 @@ package enum Base64 {
 
     return Data(base64Encoded: Data(letters)).map { Array($0) }
   }
-
-  /// Returns the bytes as one padded line.
-  package static func encoded(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 }

@@ -106,7 +106,7 @@ import Testing
     ]
     let answers = try inputs.map { files in
       let item = try LawCase("seed \(seed)", files)
-      return answer(item) + item.check.clusters.compactMap(\.present)
+      return answer(item) + item.check.clusters.compactMap(\.summary.now)
     }
     #expect(answers[1] == answers[0] && answers[2] == answers[0])
     #expect(answers[0].joined().contains("split into 3") == isSplit)

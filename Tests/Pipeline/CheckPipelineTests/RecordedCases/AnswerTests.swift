@@ -106,7 +106,7 @@ import Testing
       return "\(finding.severity.rawValue)[\(finding.rule)] \(path):\(line)"
     }
     let answer =
-      report.clusters.flatMap { [$0.verdict] + ($0.present.map { ["now: \($0)"] } ?? []) }
+      report.clusters.flatMap { [$0.verdict] + ($0.summary.now.map { ["now: \($0)"] } ?? []) }
       + reading.incompleteClusters.map { "fragment; on its own: \(Assessment($0).verdict)" }
       + report.problems.problems.map { "problem: \($0.problem.message)" } + findings
     let members = item.files.count > 1 ? membership(reading, below: directory) : []
