@@ -1,33 +1,32 @@
+internal import Algorithms
+
 extension FailureModel {
   /// Returns the single points of failure of `root`, or an empty set if it is already down.
   package func singlePointsOfFailure(of root: Formula) -> Set<Int> {
     let indices = indices(under: root)
-    var events = events(under: root)[...]
     var causes: Set<Int> = []
     // Each bit simulates one event. The top bit simulates no event.
     let perWord = UInt64.bitWidth - 1
-    while !events.isEmpty {
-      let cases = events.prefix(perWord)
-      events = events.dropFirst(perWord)
+    for cases in indices.filter({ nodes[$0].event != nil }).chunks(ofCount: perWord) {
       let isDown = holds(root, indices, eachAlone: cases)
       if isDown >> perWord != 0 { return [] }
-      for (bit, event) in cases.enumerated() where isDown >> bit & 1 != 0 { causes.insert(event) }
+      for (bit, index) in cases.enumerated() where isDown >> bit & 1 != 0 {
+        if let event = nodes[index].event { causes.insert(event) }
+      }
     }
     return causes
   }
 
-  /// Returns a word in which each bit is set if `root` holds after only that bit's event.
+  /// Returns a word in which each bit is set if `root` holds after only that bit's event. Events are given as nodes.
   private func holds(
     _ root: Formula, _ indices: [Int], eachAlone events: ArraySlice<Int>
   ) -> UInt64 {
-    var bits: [Int: UInt64] = [:]
-    for (bit, event) in events.enumerated() { bits[event] = 1 << bit }
     var words = Array(repeating: UInt64(0), count: root.index + 1)
+    for (bit, index) in events.enumerated() { words[index] = 1 << bit }
     for index in indices {
       switch nodes[index] {
-      case .never: break
+      case .never, .event: break
       case .always: words[index] = .max
-      case .event(let id): words[index] = bits[id] ?? 0
       // Fast path for "or", the most common gate.
       case .atLeast(1, let parts): words[index] = parts.reduce(0) { $0 | words[$1.index] }
       case .atLeast(let k, let parts):

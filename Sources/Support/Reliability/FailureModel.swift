@@ -10,6 +10,9 @@ package struct FailureModel: Sendable {
     case event(Int)
     /// A k-of-n gate: "or" for k = 1 and "and" for k = n.
     case atLeast(Int, [Formula])
+
+    /// The ID of a basic event.
+    var event: Int? { if case .event(let id) = self { id } else { nil } }
   }
 
   private(set) var nodes: [Node] = [.never, .always]
@@ -78,9 +81,7 @@ package struct FailureModel: Sendable {
 
   /// Returns the distinct events that `root` depends on.
   package func events(under root: Formula) -> [Int] {
-    indices(under: root).compactMap { index in
-      if case .event(let id) = nodes[index] { id } else { nil }
-    }
+    indices(under: root).compactMap { nodes[$0].event }
   }
 
   /// Returns the indices of the nodes reachable from `root`, children first. The traversal skips

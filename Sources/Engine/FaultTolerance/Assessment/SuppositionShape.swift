@@ -84,9 +84,11 @@ struct SuppositionShape: Hashable {
       // Any two distinct values would do, to tell flags for all machines from those for one.
       let scopeMarker: String? = set.machines == .all ? nil : ""
       flags += [set.component.program, scopeMarker]
-      for flag in set.flags where !set.isBuiltIn {
+      if set.isBuiltIn { continue }
+      for flag in set.flags {
         if flag.text.map(namesMachine) == true { return nil }
-        flags += [flag.name, flag.text]
+        flags.append(flag.name)
+        flags.append(flag.text)
       }
     }
 

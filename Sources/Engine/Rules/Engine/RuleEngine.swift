@@ -70,8 +70,9 @@ package enum RuleEngine {
   private static func evaluate(
     _ rule: any Rule.Type, in view: ClusterView, loudness: Loudness, into entries: inout [Entry]
   ) {
-    let violations = view.run(rule).map(view.withholdingSlowerFixes)
-    if violations.isEmpty { return }
+    let found = view.run(rule)
+    if found.isEmpty { return }
+    let violations = found.map(view.withholdingSlowerFixes)
 
     // A violation in rendered text is reported at its place in the template.
     let located = mergingListItems(violations, view).locatedInTemplates(view.files)

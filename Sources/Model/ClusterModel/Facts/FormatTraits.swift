@@ -62,8 +62,19 @@ public struct FormatTraits: Sendable {
   /// The authority of a fragment, unless it is whole (`declared`) or live (`observed`).
   public let authority: Authority
   /// The installer that the format belongs to; `nil` if there is none or several share the format.
-  public fileprivate(set) var installer: Installer?
-  fileprivate var features: Features = []
+  public var installer: Installer? { findInstaller() }
+  /// The record is large, and most callers do not need it.
+  private let findInstaller: @Sendable () -> Installer?
+  fileprivate let features: Features
+
+  fileprivate init(
+    scope: Scope, authority: Authority,
+    installer: @autoclosure @escaping @Sendable () -> Installer? = nil, features: Features = []
+  ) {
+    (self.scope, self.authority, findInstaller, self.features) = (
+      scope, authority, installer, features
+    )
+  }
 
   /// The distribution that the format belongs to; `nil` if there is none or several share it.
   public var distribution: ManagingTool? {
@@ -85,16 +96,13 @@ extension FormatName {
         scope: .hosts, authority: .configured,
         features: [.allowsWitness, .listsHosts])
     case .k0sctl:
-      .init(
-        scope: .hosts, authority: .configured, installer: .k0s, features: .deniesAnonymous)
+      .init(scope: .hosts, authority: .configured, installer: .k0s, features: .deniesAnonymous)
     case .rke:
       .init(
         scope: .hosts, authority: .declared, installer: .rke,
         features: [.allowsWitness, .deniesAnonymous])
     case .kubekey:
-      .init(
-        scope: .hosts, authority: .declared, installer: .kubeKey,
-        features: .allowsWitness)
+      .init(scope: .hosts, authority: .declared, installer: .kubeKey, features: .allowsWitness)
     case .kubeone:
       .init(scope: .hosts, authority: .declared, installer: .kubeOne)
     case .sealos:
@@ -110,30 +118,22 @@ extension FormatName {
         scope: .cluster, authority: .declared, installer: .kubeadm,
         features: [.showsEtcdSettings, .checksAddresses, .initializesCluster, .namesOwnNode])
     case .kops:
-      .init(
-        scope: .cluster, authority: .declared, installer: .kOps,
-        features: .deniesAnonymous)
+      .init(scope: .cluster, authority: .declared, installer: .kOps, features: .deniesAnonymous)
     case .clusterAPI:
       .init(
-        scope: .cluster, authority: .configured, installer: .clusterAPI,
-        features: .createsMachines)
+        scope: .cluster, authority: .configured, installer: .clusterAPI, features: .createsMachines)
     case .kind:
-      .init(
-        scope: .cluster, authority: .declared, installer: .kind,
-        features: .createsMachines)
+      .init(scope: .cluster, authority: .declared, installer: .kind, features: .createsMachines)
     case .openShift:
       .init(scope: .cluster, authority: .declared, installer: .openShift)
     case .terraform:
-      .init(
-        scope: .cluster, authority: .configured, features: .mayOmitMachines)
+      .init(scope: .cluster, authority: .configured, features: .mayOmitMachines)
     case .nodeDump:
       .init(
         scope: .cluster, authority: .configured,
         features: [.showsRunningCluster, .describesPods])
     case .etcdctl:
-      .init(
-        scope: .cluster, authority: .configured, features: .showsRunningCluster
-      )
+      .init(scope: .cluster, authority: .configured, features: .showsRunningCluster)
     case .k3s:
       .init(
         scope: .machine, authority: .configured,
@@ -154,11 +154,9 @@ extension FormatName {
         scope: .machine, authority: .configured,
         features: [.configuresProxy, .hasEditableChecks])
     case .keepalived:
-      .init(
-        scope: .machine, authority: .configured, features: .checksAddresses)
+      .init(scope: .machine, authority: .configured, features: .checksAddresses)
     case .envoy:
-      .init(
-        scope: .machine, authority: .configured, features: .configuresProxy)
+      .init(scope: .machine, authority: .configured, features: .configuresProxy)
     case .aws, .kubeVIP, .componentConfig, .certificateReport:
       .init(scope: .machine, authority: .configured)
     case .systemdUnit:

@@ -108,7 +108,8 @@ extension Cluster {
         && blockedListener(of: backend) == nil
     }
     let used = isPlain ? all : usedBackends(of: balancer)
-    let known = used.compactMap(\.apiServer).filter(apiServers.indices.contains)
+    var known = used.compactMap(\.apiServer)
+    known.removeAll { !apiServers.indices.contains($0) }
     return known.isEmpty && used.contains(where: mayBeAPIServer) ? Array(apiServers.indices) : known
   }
 

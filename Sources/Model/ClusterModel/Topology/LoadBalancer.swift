@@ -31,9 +31,8 @@ public struct LoadBalancer: Sendable {
     }
   }
 
-  public private(set) var name: String
-  /// Whether haplan made up the name, because the input has only a count or a type.
-  public let isUnnamed: Bool
+  /// The settings, which copies share. `LoadBalancerFact` describes each of them.
+  @CopyOnWrite private var fact: LoadBalancerFact
   /// The process that this load balancer shares, and fails with; `nil` if it has its own.
   public private(set) var program: Program?
   public let kind: Kind
@@ -41,60 +40,43 @@ public struct LoadBalancer: Sendable {
   public let format: FormatName
   /// The index of the node that it runs on; `nil` for a dedicated machine.
   public private(set) var node: Int?
-  public private(set) var address: Located<String>?
-  public let vip: Located<String>?
   /// Whether it can hold a VIP, even if the input does not give the address.
   public let holdsVIP: Bool
-  /// The behavior of the VIP as an installer sets it up, if its config is not in the input.
-  public let installedVIPRelease: VIPRelease?
   /// Whether it is a copy of another load balancer, such as one that a proposed change adds.
   public private(set) var isReplica = false
-  /// The listen addresses as `host:port`. An empty host means all addresses.
-  public let listenAddresses: [Located<String>]
-  /// All ports of the proxy, including those for statistics and other services; `nil` if any is unknown.
-  public let listenPorts: Set<Int>?
-  /// The specific addresses that a proxy binds, if its backends show that no API server has them.
-  let boundAddresses: [String]
-  public private(set) var domains: [FailureDomain]
   public private(set) var backends: Backends
-  /// Whether the list of backends is complete.
-  public let hasAllBackends: Bool
-  /// The health check for all backends. A per-backend check overrides it.
-  @Boxed public private(set) var check: HealthCheck?
-  /// The setting that terminates TLS or parses HTTP, if there is one.
-  public let endsTLS: Located<String>?
-  /// The reason why no client can connect through the load balancer.
-  public private(set) var mismatch: Located<ConnectionFault>?
-  /// The fault in the condition that routes to the API servers, if there is one.
-  public let routeFault: Located<RouteFault>?
-  /// The idle timeout in milliseconds.
-  public let idleTimeout: Fact<Int64>?
-  /// The ranges of settings that also apply to services other than the API.
-  private let sharedSettingRanges: [Span]
-  /// The keepalived instances on its machine.
-  public private(set) var vrrp: [VRRPInstance]
-  /// The leader election settings of kube-vip.
-  @Boxed public private(set) var kubeVIP: KubeVIPFact?
-  /// The nodes that each run an instance, if a selector determines them.
-  @Boxed public private(set) var placement: NodeSelection?
-  /// The setting that makes IPVS forward by NAT.
-  public let natSetting: Span?
-  /// Whether the VIP is announced by BGP, so that its holders may be in different networks.
-  public private(set) var usesBGP: Bool
-  /// For a VIP without a proxy, the API server's port as the config gives it.
-  public let directPort: Int?
+
+  public var name: String { fact.name }
+  public var isUnnamed: Bool { fact.isUnnamed }
+  public var address: Located<String>? { fact.address }
+  public var vip: Located<String>? { fact.vip }
+  public var installedVIPRelease: VIPRelease? { fact.installedVIPRelease }
+  public var listenAddresses: [Located<String>] { fact.listenAddresses }
+  public var listenPorts: Set<Int>? { fact.listenPorts }
+  var boundAddresses: [String] { fact.boundAddresses }
+  public var domains: [FailureDomain] { fact.domains }
+  public var hasAllBackends: Bool { !fact.mayHaveMoreBackends }
+  public var check: HealthCheck? { fact.check }
+  public var endsTLS: Located<String>? { fact.endsTLS }
+  public var mismatch: Located<ConnectionFault>? { fact.mismatch }
+  public var routeFault: Located<RouteFault>? { fact.routeFault }
+  public var idleTimeout: Fact<Int64>? { fact.idleTimeout }
+  public var vrrp: [VRRPInstance] { fact.vrrp }
+  public var kubeVIP: KubeVIPFact? { fact.kubeVIP }
+  public var placement: NodeSelection? { fact.placement }
+  public var natSetting: Span? { fact.natSetting }
+  public var usesBGP: Bool { fact.usesBGP }
+  public var directPort: Int? { fact.directPort }
   /// The listener of a proxy that clients bypass. The VIP then leads only to its holder's API server.
-  public private(set) var bypassedListener: Span?
+  public var bypassedListener: Span? { fact.bypassedListener }
+  public var isGuessed: Bool { fact.isGuessed }
+  public var isRunning: [FormatName: Bool] { fact.isRunning }
+  public var span: Span { fact.span }
+
   /// The programs that it needs: its proxy or VIP holder, and keepalived if that holds its VIP.
   public var programs: [FormatName] {
-    statedPrograms ?? ([format] + (vrrp.isEmpty ? [] : [.keepalived])).uniqued
+    fact.programs ?? ([format] + (vrrp.isEmpty ? [] : [.keepalived])).uniqued
   }
-  private let statedPrograms: [FormatName]?
-  /// Whether only a guess connects the load balancer with its cluster.
-  public let isGuessed: Bool
-  /// Whether each of its programs was seen running, by the format of its config.
-  public private(set) var isRunning: [FormatName: Bool]
-  public let span: Span
 
   /// The API servers behind a load balancer.
   public enum Backends: Sendable {
@@ -109,50 +91,30 @@ public struct LoadBalancer: Sendable {
     _ fact: LoadBalancerFact, name: String, program: Program? = nil, format: FormatName, node: Int?,
     backends: Backends
   ) {
-    self.name = name
-    isUnnamed = fact.isUnnamed
-    self.program = program
-    self.format = format
+    var fact = fact
+    fact.name = name
+    fact.usesBGP = fact.usesBGP || fact.kubeVIP?.usesBGP.value == true
+    // Backends on the insecure port do not need TLS.
+    let hasFault = fact.mismatch != nil || fact.routeFault != nil
+    if hasFault, fact.backends?.value.allSatisfy(\.isInsecure) == true {
+      (fact.mismatch, fact.routeFault) = (nil, nil)
+    }
+
     kind = fact.kind
-    self.node = node
-    address = fact.address
-    vip = fact.vip
     let movesVIP =
       fact.usesKeepalived || !fact.vrrp.isEmpty || [.kubeVIP, .keepalived].contains(kind)
     holdsVIP = kind.isSelfHosted && (fact.vip != nil || movesVIP)
-    installedVIPRelease = fact.installedVIPRelease
-    listenAddresses = fact.listenAddresses
-    listenPorts = fact.listenPorts
-    boundAddresses = fact.boundAddresses
-    domains = fact.domains
+    self.program = program
+    self.format = format
+    self.node = node
     self.backends = backends
-    hasAllBackends = !fact.mayHaveMoreBackends
-    endsTLS = fact.endsTLS
-    // Backends on the insecure port do not need TLS.
-    let hasFault = fact.mismatch != nil || fact.routeFault != nil
-    let wantsTLS = hasFault && fact.backends?.value.contains { !$0.isInsecure } ?? true
-    mismatch = wantsTLS ? fact.mismatch : nil
-    routeFault = wantsTLS ? fact.routeFault : nil
-    idleTimeout = fact.idleTimeout
-    sharedSettingRanges = fact.sharedSettingRanges
-    vrrp = fact.vrrp
-    span = fact.span
-    natSetting = fact.natSetting
-    isGuessed = fact.isGuessed
-    usesBGP = fact.usesBGP || fact.kubeVIP?.usesBGP.value == true
-    bypassedListener = fact.bypassedListener
-    directPort = fact.directPort
-    statedPrograms = fact.programs
-    isRunning = fact.isRunning
-    _placement = Boxed(wrappedValue: fact.placement)
-    _check = Boxed(wrappedValue: fact.check)
-    _kubeVIP = Boxed(wrappedValue: fact.kubeVIP)
+    self.fact = fact
   }
 
   /// Returns a copy in other failure domains.
   public func standing(in domains: [FailureDomain]) -> LoadBalancer {
     var other = self
-    other.domains = domains
+    other.fact.domains = domains
     return other
   }
 
@@ -161,14 +123,14 @@ public struct LoadBalancer: Sendable {
     named name: String, on node: Int?, in domains: [FailureDomain]
   ) -> LoadBalancer {
     var other = standing(in: domains)
-    other.name = name
+    other.fact.name = name
     other.isReplica = true
     other.program = nil
     other.node = node
-    other.address = nil
+    other.fact.address = nil
     // The replica needs its own keepalived config, which does not exist yet.
-    other.vrrp = []
-    other.isRunning = [:]
+    other.fact.vrrp = []
+    other.fact.isRunning = [:]
     return other
   }
 
@@ -186,32 +148,32 @@ public struct LoadBalancer: Sendable {
   /// Returns a copy without the config and timing faults that prevent startup.
   public func withoutStartupFaults() -> LoadBalancer {
     var other = self
-    if kubeVIP?.isRefused == true { other.kubeVIP = nil }
-    if isRefused { other.mismatch = nil }
+    if kubeVIP?.isRefused == true { other.fact.kubeVIP = nil }
+    if isRefused { other.fact.mismatch = nil }
     return other
   }
 
   /// Returns this load balancer with kube-vip requesting its lease from the local API server.
   public func usingLocalLease() -> LoadBalancer {
     var other = self
-    other.kubeVIP?.leaseServer = nil
+    other.fact.kubeVIP?.leaseServer = nil
     return other
   }
 
   /// Returns a copy whose VIP is announced by BGP.
   public func usingBGP() -> LoadBalancer {
     var other = self
-    other.usesBGP = true
+    other.fact.usesBGP = true
     return other
   }
 
   /// Returns a copy without the faults that block client connections.
   public func onceStarted() -> LoadBalancer {
     var other = self
-    other.mismatch = nil
-    other.check = nil
-    other.kubeVIP?.routeCheck?.kind = .unknown("the health check may have to be fixed")
-    other.bypassedListener = nil
+    other.fact.mismatch = nil
+    other.fact.check = nil
+    other.fact.kubeVIP?.routeCheck?.kind = .unknown("the health check may have to be fixed")
+    other.fact.bypassedListener = nil
     guard case .stated(let backends, let list) = backends else { return other }
     other.backends = .stated(
       backends.map { backend in
@@ -277,7 +239,7 @@ public struct LoadBalancer: Sendable {
 
   /// Returns whether an edit at `place` would also affect services other than the API.
   public func isShared(_ place: Span) -> Bool {
-    sharedSettingRanges.contains { shared in
+    fact.sharedSettingRanges.contains { shared in
       shared.file == place.file && shared.start <= place.start && place.end <= shared.end
     }
   }

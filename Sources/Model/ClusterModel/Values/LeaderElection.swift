@@ -32,8 +32,12 @@ public final class LeaderElection: Sendable {
 
     /// Returns the flag that sets it for a component.
     public func flag(of component: Component) -> String {
-      component == .apiServer
-        ? "coordinated-leadership" + flag.dropFirst(LeaderElection.electFlag.count) : flag
+      guard component == .apiServer else { return flag }
+      return switch self {
+      case .lease: "coordinated-leadership-lease-duration"
+      case .renewDeadline: "coordinated-leadership-renew-deadline"
+      case .retryPeriod: "coordinated-leadership-retry-period"
+      }
     }
 
     /// The default in nanoseconds: 15s, 10s and 2s since 1.4 (k8s.io/component-base config/v1alpha1

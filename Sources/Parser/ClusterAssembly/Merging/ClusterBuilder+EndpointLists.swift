@@ -7,6 +7,8 @@ extension ClusterBuilder {
   /// Returns the list that shows etcd's members. Of those that no other list contains, it is the one that covers the
   /// most API servers' own lists, and then the shortest.
   func fullestList(among lists: [EndpointList]) -> EndpointList? {
+    guard lists.count > 1 else { return lists.first }
+
     let hosts = lists.map(hostKeys)
     let distinct = hosts.uniqued
     let fullest = lists.indices.filter { index in

@@ -78,9 +78,9 @@ extension ClusterBuilder {
   /// Returns the client URL that an endpoint implies. The peer port is a mistake in the endpoint, and no
   /// evidence that the member serves clients there.
   static func clientURL(meantBy endpoint: String) -> String {
-    guard let url = EndpointURL.parse(endpoint), url.port == StandardPort.etcdPeer else {
-      return endpoint
-    }
+    guard endpoint.hasSubstring(String(StandardPort.etcdPeer)),
+      let url = EndpointURL.parse(endpoint), url.port == StandardPort.etcdPeer
+    else { return endpoint }
     let scheme = url.scheme.map { "\($0)://" } ?? ""
     return scheme + HostPort(host: url.host, port: StandardPort.etcd).text
   }

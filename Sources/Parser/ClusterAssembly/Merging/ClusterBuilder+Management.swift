@@ -3,8 +3,8 @@ internal import Syntax
 
 /// Decides which tool manages the cluster, and how it has set up each machine.
 extension ClusterBuilder {
-  /// The user's word comes first, then the running version, then the most specific tool.
-  var management: Management? {
+  /// Returns the manager. The user's word comes first, then the running version, then the most specific tool.
+  func findManagement() -> Management? {
     func rank(_ sign: Management) -> (Int, Int) {
       (
         [.declaration, .version].firstIndex(of: sign.evidence) ?? 2,

@@ -69,7 +69,7 @@ extension ClusterBuilder {
       }
     }
 
-    if nodes.allSatisfy(\.domains.isEmpty) {
+    if nodes.allSatisfy({ $0.domains.isEmpty }) {
       missingFacts += provisioners.flatMap(\.unreadPlacement)
     }
   }

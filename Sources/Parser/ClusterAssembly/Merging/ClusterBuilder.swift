@@ -20,6 +20,7 @@ struct ClusterBuilder {
   var assumedCopies: (found: Int, added: [Int])?
   /// The machines that only stand for config that is written for any node.
   let standIns: Set<String>
+  private(set) var management: Management?
   var conflicts: [Conflict]
   var missingFacts: [MissingFact]
   /// The guesses that merging adds to those of the documents.
@@ -58,6 +59,7 @@ struct ClusterBuilder {
       document.missingFacts.filter { !documents.haveFile(requestedBy: $0, of: document) }
     }
     standIns = documents.standInMachines
+    management = findManagement()
   }
 
   /// Determines the nodes and their flags, which all later steps depend on.

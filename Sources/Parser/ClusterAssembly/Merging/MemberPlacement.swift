@@ -292,7 +292,7 @@ extension ClusterBuilder {
 
   /// Returns the worker node that a member runs on, if any.
   private func worker(of fact: borrowing MemberFact) -> String? {
-    if documents.allSatisfy(\.part.workers.entries.isEmpty) { return nil }
+    if documents.allSatisfy({ $0.part.workers.entries.isEmpty }) { return nil }
     return (fact.hosts + [fact.name?.value ?? ""]).firstResult(documents.worker(at:))
   }
 

@@ -188,7 +188,7 @@ extension ClusterBuilder {
       let leaseHolders = documents.flatMap(\.part.stated.leaseHolders)
       lists.append(leaseHolders.map { ReferencedMachine(host: $0, label: nil) })
     }
-    if lists.allSatisfy(\.isEmpty) { return [] }
+    if lists.allSatisfy({ $0.isEmpty }) { return [] }
     let told = HostTable(lists[count...].joined().map(\.host.value))
     lists.removeAll(where: \.isEmpty)
     let addressed = nodes.filter { $0.isControlPlane && $0.hasAddress }

@@ -46,7 +46,7 @@ struct Partition {
     }
     addDirectories(of: scanned)
     candidates += trees.map(Self.nodeTrees) + Self.byFile(explicit)
-    candidates.removeAll(where: \.documents.isEmpty)
+    candidates.removeAll { $0.documents.isEmpty }
   }
 
   /// Returns one candidate with all documents. Machines are still named after directories.

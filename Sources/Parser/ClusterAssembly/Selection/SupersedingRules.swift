@@ -46,7 +46,7 @@ enum SupersedingRules {
   /// describes them better. kind and Cluster API create their own machines.
   private static func terraformCounts(_ documents: [Document]) -> [Supersession] {
     // A spec without nodes takes them from its sources, so it does not replace those.
-    let sourcesOfNodes = documents.filter(\.part.nodes.isEmpty).flatMap { spec in
+    let sourcesOfNodes = documents.filter { $0.part.nodes.isEmpty }.flatMap { spec in
       spec.part.sources.map { $0.path(besides: spec.path) + "/" }
     }
     return supersede(

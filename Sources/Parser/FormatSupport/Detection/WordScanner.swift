@@ -147,6 +147,26 @@ package struct WordScanner: Sendable {
     return found
   }
 
+  /// Returns the offset of each occurrence of a word that has more than `minLength` bytes.
+  func offsets(in text: [UInt8]) -> [Int] {
+    var offsets: [Int] = []
+    text.withUnsafeBufferPointer { text in
+      var place = Self.nextMarkedPlace(in: text, from: 0, marks: marks)
+      while place < text.count - Self.minLength {
+        var number = slots[Self.hash(at: place, in: text) / Self.slotWidth]
+        while number != 0 {
+          let entry = entries[Int(number) - 1]
+          number = entry.next
+          if occurs(entry, at: place - entry.offset, in: text) {
+            offsets.append(place - entry.offset)
+          }
+        }
+        place = Self.nextMarkedPlace(in: text, from: place + 1, marks: marks)
+      }
+    }
+    return offsets
+  }
+
   /// Hashes the four bytes at a position, which must all be within the text.
   @inline(__always) private static func hash(at place: Int, in text: UnsafeBufferPointer<UInt8>)
     -> Int

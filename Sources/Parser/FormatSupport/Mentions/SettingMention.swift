@@ -40,19 +40,13 @@ package struct SettingMention: Sendable {
   package static func all(in file: SourceFile, besides readNames: [Range<Int>] = [])
     -> [SettingMention]
   {
-    let found = scanner.scan(file.bytes)
-    if found.ids.isEmpty { return [] }
+    func unreadOffsets(in bytes: [UInt8]) -> [Int] {
+      scanner.offsets(in: bytes).filter { offset in !readNames.contains { $0.contains(offset) } }
+    }
+    if unreadOffsets(in: file.bytes).isEmpty { return [] }
 
     let code = file.withoutComments.bytes
-    let lowercased = code.map(\.inLowercase)
-    var offsets: [Int] = []
-    for word in spellings where found.contains(word.id) {
-      var start = 0
-      while let offset = ByteSearch.firstIndex(of: word.text, in: lowercased, from: start) {
-        if !readNames.contains(where: { $0.contains(offset) }) { offsets.append(offset) }
-        start = offset + 1
-      }
-    }
+    let offsets = unreadOffsets(in: code)
     if offsets.isEmpty { return [] }
 
     // A name is measured once, however many words it has.

@@ -63,7 +63,7 @@ struct KubeadmReader {
   /// Returns the `data` of the `kubeadm-config` ConfigMap, in which kubeadm stores its
   /// configuration, or `nil` for any other document.
   private static func data(of document: DataNode) -> DataNode? {
-    guard document.kind == .mapping, document["kind"]?.text == "ConfigMap",
+    guard document.kind == .mapping, document["kind"]?.textEquals("ConfigMap") == true,
       document["metadata"]?["name"]?.text == "kubeadm-config", let data = document["data"],
       data.kind == .mapping
     else { return nil }
@@ -72,7 +72,8 @@ struct KubeadmReader {
 
   private mutating func readDocument(_ document: DataNode) {
     guard let apiVersion = document["apiVersion"], apiVersion.kind == .scalar else { return }
-    guard apiVersion.text.hasPrefix(KubeadmKind.group) else {
+    let versionText = apiVersion.text
+    guard versionText.hasPrefix(KubeadmKind.group) else {
       // kubeadm passes these documents through, but validates their API versions.
       let kind = document["kind"]?.text
       if ["KubeletConfiguration", "KubeProxyConfiguration"].contains(kind) {
@@ -89,7 +90,7 @@ struct KubeadmReader {
     }
     documents.append(document.span)
     guard let (kind, version) = identify(document, apiVersion) else { return }
-    let isKnown = KubeadmVersion(of: apiVersion.text) != nil
+    let isKnown = KubeadmVersion(of: versionText) != nil
     if isKnown { ConfigurationVersions.mark(document, facts) }
     // Two `kind` keys mean that the `---` between two documents is missing.
     let isOne = document.entries.count { $0.key.textEquals("kind") } == 1
@@ -156,7 +157,7 @@ struct KubeadmReader {
         apiVersion.valueSpan)
       return nil
     }
-    guard let node = document["kind"], node.kind == .scalar, !node.text.isEmpty else {
+    guard let node = document["kind"], node.hasText else {
       facts.report("`kind` is missing, and kubeadm requires it", apiVersion.valueSpan)
       return nil
     }

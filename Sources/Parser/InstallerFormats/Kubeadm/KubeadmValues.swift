@@ -1,3 +1,4 @@
+internal import Algorithms
 internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
@@ -207,7 +208,7 @@ struct KubeadmValues {
     var name = name
     return name.withUTF8 { bytes in
       bytes.count <= 253
-        && bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        && bytes.lazy.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
           .allSatisfy(isLabel)
     }
   }

@@ -66,8 +66,8 @@ extension NextStep {
     func input(_ config: String?) -> String {
       config.map { "the cluster's `paths` in \($0)" } ?? "the input"
     }
-    let alternatives = settings.compactMap(\.alternative).joined()
-    let example = (yaml.map { ", as in `\($0)`" } ?? "") + alternatives
+    var alternatives: String { settings.compactMap(\.alternative).joined() }
+    var example: String { (yaml.map { ", as in `\($0)`" } ?? "") + alternatives }
     switch self {
     case .repair(let damage, let tool, let input): return damage.advice(tool, input: input)
     case .growSingleNode(let input):

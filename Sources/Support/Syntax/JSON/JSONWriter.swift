@@ -80,7 +80,7 @@ package struct JSONWriter {
   private mutating func newLine() {
     guard !isCompact else { return }
     bytes.append(UInt8(ascii: "\n"))
-    for _ in 0..<depth * 2 { bytes.append(UInt8(ascii: " ")) }
+    bytes += repeatElement(UInt8(ascii: " "), count: depth * 2)
   }
 
   /// Returns the shortest form that round-trips, or `null` for infinity and NaN.

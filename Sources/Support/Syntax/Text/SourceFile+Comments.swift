@@ -106,7 +106,7 @@ private struct CommentSyntax {
   private func lastPossibleMarker(in bytes: [UInt8]) -> Int? {
     let allMarkers = markers + leadingMarkers + [block?.open].compactMap(\.self)
     var last: Int?
-    for firstByte in allMarkers.compactMap(\.utf8.first) {
+    for firstByte in allMarkers.compactMap({ $0.utf8.first }) {
       // Each search resumes after the latest match of any marker, so `last` only grows.
       while let next = ByteSearch.firstIndex(of: firstByte, in: bytes, from: (last ?? -1) + 1) {
         last = next

@@ -4,19 +4,18 @@ extension Sequence where Element: Hashable {
     let all = Array(self)
     // Comparing a few elements with each other is faster than hashing them.
     guard all.count <= 16 else { return all.uniqued { $0 } }
-    guard all.count > 1 else { return all }
-    var result: [Element] = []
-    result.reserveCapacity(all.count)
-    for element in all where !result.contains(element) { result.append(element) }
-    return result
+    func isFirst(_ index: Int) -> Bool { !all[..<index].contains(all[index]) }
+    return all.indices.allSatisfy(isFirst) ? all : all.indices.filter(isFirst).map { all[$0] }
   }
 }
 
 extension Sequence {
   /// Returns the first element for each key, in order.
   @inlinable public func uniqued<Key: Hashable>(by key: (Element) -> Key) -> [Element] {
+    let all = Array(self)
+    guard all.count > 1 else { return all }
     var seen: Set<Key> = []
-    return filter { seen.insert(key($0)).inserted }
+    return all.filter { seen.insert(key($0)).inserted }
   }
 
   /// Returns the groups of elements that have the same key, in the order of their first elements.

@@ -37,7 +37,9 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
   /// Parses an address and drops any zone (`%eth0`), or returns `nil` if it is invalid.
   public static func parse(_ text: String) -> IPAddress? {
     var version4 = in_addr()
-    if inet_pton(AF_INET, text, &version4) == 1 {
+    if text.utf8.first?.isDigit == true,
+      text.withCString({ inet_pton(AF_INET, $0, &version4) }) == 1
+    {
       return IPAddress(storage: .version4(version4.s_addr.bigEndian))
     }
     guard text.hasSubstring(":") else { return nil }

@@ -37,7 +37,8 @@ public struct Placeholder: Hashable, Sendable {
 
   /// Returns whether a value only says that it is missing, as `TBD`, `n/a` and `?` do.
   public static func isBlank(_ text: String) -> Bool {
-    blankWords.contains(Words.normalized(text))
+    if text.utf8.contains(where: \.isDigit) { return false }
+    return blankWords.contains(Words.normalized(text))
       || ["n/a", "#n/a", "n.a.", "—", "–"].contains(text.inLowercase)
   }
 

@@ -118,10 +118,11 @@ struct FlagPartnerRefused: Rule {
       ].map { ("cluster-signing-\($0)-cert-file", "cluster-signing-cert-file") },
       of: .controllerManager)
 
-  /// The constraints on each component, with the flag that triggers them.
+  /// The indices of the constraints on each component, with the flag that triggers them.
   private static let constraintsByComponent = Dictionary(
     uniqueKeysWithValues: Component.allCases.map { component in
-      (component, constraints.filter { $0.programs.contains(component) }.map { ($0.flag, $0) })
+      let indices = constraints.indices.filter { constraints[$0].programs.contains(component) }
+      return (component, indices.map { (flag: constraints[$0].flag, index: $0) })
     })
 
   /// Returns constraints for pairs of mutually exclusive flags.
@@ -160,10 +161,10 @@ struct FlagPartnerRefused: Rule {
     let layers = invocation.layers.map { view.cluster.flagSets[$0] }
     let isWhole = layers.allSatisfy(\.isCommandLine)
     let isOfKubeadm = layers.allSatisfy { $0.isCommandLine || $0.format == .kubeadm }
-    let constraints = constraintsByComponent[invocation.component] ?? []
-    let broken = constraints.indices.compactMap { index -> Violation? in
-      guard invocation.flag(constraints[index].0) != nil else { return nil }
-      let bond = constraints[index].1
+    let triggers = constraintsByComponent[invocation.component] ?? []
+    let broken = triggers.compactMap { flag, index -> Violation? in
+      guard invocation.flag(flag) != nil else { return nil }
+      let bond = constraints[index]
       guard isWhole || !bond.isAddedByTools || bond.isLeftOutByKubeadm && isOfKubeadm,
         let sourceRange = sourceRange(of: bond.first, in: invocation, view),
         mayBeSet(bond.second, in: invocation, view) == bond.isMutuallyExclusive

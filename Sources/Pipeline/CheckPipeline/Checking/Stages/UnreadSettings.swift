@@ -17,6 +17,7 @@ package struct UnreadSettings {
   /// For each cluster, its files and those that were read with them.
   private let ownFiles: [Set<FileID>]
 
+  private static let decidingFlags = DecidingSetting.allCases.map(\.flag)
   /// The directories that hold other people's installers and charts.
   private static let foreignDirectories: Set<Substring> = ["ansible_collections", "charts", "helm"]
 
@@ -61,7 +62,7 @@ package struct UnreadSettings {
       for set in cluster.flagSets where !set.isBuiltIn {
         for flag in set.flags
         where flag.nameSpan.range.count == flag.name.utf8.count
-          && DecidingSetting(rawValue: flag.name) != nil
+          && decidingFlags.contains(flag.name)
         {
           places[flag.nameSpan.file, default: []].append(flag.nameSpan.range)
         }
