@@ -95,7 +95,7 @@ struct LiveFlags: ParsableArguments {
 
   /// Parses a Go duration such as `10m` into whole seconds. Returns `nil` if it is invalid.
   static func seconds(in text: String) -> Int? {
-    (try? GoDuration.parse(text).get()).map { Int($0 / 1_000_000_000) }
+    GoDuration.parse(text).map { Int($0 / 1_000_000_000) }
   }
 
   /// Returns the inputs. A context without a path is one, and so is the current context for the plugin.

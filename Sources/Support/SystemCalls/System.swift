@@ -1,4 +1,5 @@
 internal import Syntax
+private import SystemPackage
 
 #if canImport(Glibc)
   internal import Glibc
@@ -77,14 +78,9 @@ package enum System {
   /// Blocks until a descriptor has data, and returns that data. The result is empty at the end of
   /// the input, and `nil` on an error.
   package static func readSome(_ descriptor: Int32, atMost capacity: Int = 1 << 16) -> [UInt8]? {
-    while true {
-      var count = 0
-      let bytes = [UInt8](unsafeUninitializedCapacity: capacity) { buffer, initialized in
-        count = readBytes(descriptor, buffer.baseAddress, capacity)
-        initialized = max(0, count)
-      }
-      if count < 0, errno == EINTR { continue }
-      return count < 0 ? nil : bytes
+    try? [UInt8](unsafeUninitializedCapacity: capacity) { buffer, count in
+      count = try FileDescriptor(rawValue: descriptor).read(
+        into: UnsafeMutableRawBufferPointer(buffer))
     }
   }
 
@@ -179,16 +175,7 @@ package enum System {
   /// Writes all bytes to a descriptor. Returns `false` on an error, such as a closed pipe or a full
   /// disk.
   package static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
-    var offset = 0
-    while offset < bytes.count {
-      let count = bytes[offset...].withUnsafeBytes { buffer in
-        writeBytes(descriptor, buffer.baseAddress, buffer.count)
-      }
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { return false }
-      offset += count
-    }
-    return true
+    (try? FileDescriptor(rawValue: descriptor).writeAll(bytes)) != nil
   }
 
   /// Writes all bytes to a descriptor. A closed pipe is not an error.
@@ -299,16 +286,6 @@ package enum System {
 
   /// Exits the process.
   package static func exit(_ status: Int32) -> Never { exitProcess(status) }
-}
-
-/// These wrappers reach the C functions that the members of `System` shadow.
-private func readBytes(_ descriptor: Int32, _ buffer: UnsafeMutableRawPointer?, _ count: Int) -> Int
-{
-  read(descriptor, buffer, count)
-}
-
-private func writeBytes(_ descriptor: Int32, _ buffer: UnsafeRawPointer?, _ count: Int) -> Int {
-  write(descriptor, buffer, count)
 }
 
 /// Calls rename(2).

@@ -11,7 +11,7 @@ import Testing
   private static let external = "controlPlane: {count: 3}\netcd: {topology: external, count: 3}"
 
   private func choice(_ spec: String, within limit: String) throws -> LeaseChoice {
-    Assessment(cluster(spec)).failover.leaseChoice(within: try GoDuration.parse(limit).get())
+    Assessment(cluster(spec)).failover.leaseChoice(within: try #require(GoDuration.parse(limit)))
   }
 
   private func text(of choice: LeaseChoice) -> String {

@@ -55,13 +55,13 @@ import Testing
     2.0 / 3,
   ])
   func `doubles round-trip`(_ value: Double) throws {
-    let text = written(JSONForm<Double>.number.value(value))
-    #expect(try JSONDecoder().decode([String: Double].self, from: Data(text.utf8))["x"] == value)
+    let text = JSONForm<[Double]>.list(of: .number).render([value])
+    #expect(try JSONDecoder().decode([Double].self, from: Data(text)) == [value])
   }
 
   @Test(arguments: [Double.nan, .infinity, -.infinity])
-  func `infinity and NaN are null`(_ value: Double) throws {
-    #expect(try readBack(JSONForm<Double>.number.value(value)) is NSNull)
+  func `infinity and NaN are null`(_ value: Double) {
+    #expect(JSONForm<Double>.number.render(value) == Array("null\n".utf8))
   }
 
   @Test func everyScalarReadsBack() throws {

@@ -26,7 +26,7 @@ struct ValuesDurationTests {
       ("0.830103483285477580700h", 2_988_372_539_827),
     ] as [(String, Int64)])
   func accepts(text: String, nanoseconds: Int64) {
-    #expect(GoDuration.parse(text) == .success(nanoseconds))
+    #expect(GoDuration.parse(text) == nanoseconds)
   }
 
   @Test(
@@ -37,7 +37,7 @@ struct ValuesDurationTests {
       "-9223372036854775809ns", "99999999999999999999ns",
     ])
   func rejects(text: String) {
-    #expect(throws: GoDuration.Failure.self) { try GoDuration.parse(text).get() }
+    #expect(GoDuration.parse(text) == nil)
   }
 
   @Test(
@@ -50,6 +50,6 @@ struct ValuesDurationTests {
     ] as [(Int64, String)])
   func formats(nanoseconds: Int64, text: String) {
     #expect(GoDuration.format(nanoseconds) == text)
-    #expect(GoDuration.parse(text) == .success(nanoseconds))
+    #expect(GoDuration.parse(text) == nanoseconds)
   }
 }

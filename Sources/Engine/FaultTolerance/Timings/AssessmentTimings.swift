@@ -152,7 +152,7 @@ extension Assessment {
     ofFlag flag: String, in invocation: Invocation, default defaultSeconds: Double
   ) -> Double? {
     let seconds = invocation.value(flag, default: defaultSeconds) { text -> Double? in
-      guard let nanoseconds = try? GoDuration.parse(text).get() else { return nil }
+      guard let nanoseconds = GoDuration.parse(text) else { return nil }
       return Double(nanoseconds) / Double(LeaseTimings.second)
     }
     return seconds.value

@@ -100,7 +100,7 @@ package struct FailoverModel {
         guard let flag = server.flag(timing.flag(of: .apiServer))?.flag else {
           return timing.standard
         }
-        return flag.text.flatMap { try? GoDuration.parse($0).get() }
+        return flag.text.flatMap(GoDuration.parse)
       }
       return values.count == 3
         ? LeaseTimings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2]) : nil

@@ -40,9 +40,7 @@ struct DetectionLimit {
     let managers = cluster.invocations(of: .controllerManager)
     let standard = (cluster.defaultNodeGracePeriod ?? 50) * LeaseTimings.second
     let stated = managers.map { manager in
-      manager.value(Self.graceFlag, default: standard) {
-        try? GoDuration.parse($0).get()
-      }.value
+      manager.value(Self.graceFlag, default: standard) { GoDuration.parse($0) }.value
     }
     let known = stated.compactMap(\.self).min()
     // Kubelets that connect to every API server directly do not depend on the load balancer.

@@ -82,7 +82,7 @@ struct FlagKind: Sendable {
       }
     case "auto-compaction-retention":
       FlagKind(expectedValues: "a number of hours or a duration, such as 8h") {
-        $0.isEmpty || GoInt.parse($0) != nil || duration($0) != nil
+        $0.isEmpty || GoInt.parse($0) != nil || GoDuration.parse($0) != nil
       }
     case "log-level":
       FlagKind(
@@ -120,7 +120,7 @@ struct FlagKind: Sendable {
         guesses: { [$0, $0.replacing(":", with: "-").filter { $0 != " " }] }, accepts: isPortRange)
     case "service-account-max-token-expiration":
       FlagKind(expectedValues: "a duration of at least 1h, such as 24h") {
-        duration($0).map { $0 == 0 || $0 >= 3_600_000_000_000 } ?? false
+        GoDuration.parse($0).map { $0 == 0 || $0 >= 3_600_000_000_000 } ?? false
       }
     case "watch-cache-sizes":
       list("resource#size, such as pods#1000", accepts: isWatchCacheSize)
@@ -169,7 +169,7 @@ struct FlagKind: Sendable {
       FlagKind(
         expectedValues: "a duration with a unit, such as 1h",
         guesses: { [$0, Int64($0).map { $0 < 60 } == true ? nil : repairedDuration($0)] }
-      ) { duration($0) != nil }
+      ) { GoDuration.parse($0) != nil }
     default: FlagTable.of(component).entries[name[...]].flatMap { of($0.kind) }
     }
   }
@@ -193,7 +193,7 @@ struct FlagKind: Sendable {
       FlagKind(
         expectedValues: "a duration with a unit, such as 15s",
         guesses: { [$0, repairedDuration($0)] }
-      ) { duration($0) != nil }
+      ) { GoDuration.parse($0) != nil }
     case .int: FlagKind(expectedValues: "an integer") { GoInt.parse($0) != nil }
     case .float: FlagKind(expectedValues: "a number, such as 0.1") { Double($0) != nil }
     case .string, .list, .map: nil
@@ -215,7 +215,7 @@ struct FlagKind: Sendable {
     FlagKind(
       expectedValues: "a duration of at least \(GoDuration.format(least)) with a unit, such as 15s",
       guesses: { [$0, repairedDuration($0)] }
-    ) { duration($0).map { $0 >= least } ?? false }
+    ) { GoDuration.parse($0).map { $0 >= least } ?? false }
   }
 
   /// Limits that apply only in some releases, or only if the flag `needs` is set. Taken from
@@ -323,8 +323,6 @@ struct FlagKind: Sendable {
       && !halves[1].split(separator: ";", omittingEmptySubsequences: false).contains("")
   }
 
-  private static func duration(_ text: String) -> Int64? { try? GoDuration.parse(text).get() }
-
   /// Corrects the unit of a duration. A bare number up to 3600 is assumed to be seconds; a larger
   /// one could be milliseconds and is not corrected.
   private static func repairedDuration(_ text: String) -> String? {
@@ -353,7 +351,7 @@ struct FlagKind: Sendable {
 
   /// Converts a Go duration to a bare number of milliseconds, if that is exact.
   private static func repairedMilliseconds(_ text: String) -> String? {
-    guard let duration = duration(text), duration > 0, duration % 1_000_000 == 0 else {
+    guard let duration = GoDuration.parse(text), duration > 0, duration % 1_000_000 == 0 else {
       return nil
     }
     return String(duration / 1_000_000)

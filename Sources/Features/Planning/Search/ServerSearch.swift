@@ -10,14 +10,12 @@ struct ServerSearch {
   private(set) var considered = 0
   /// Whether every search finished.
   private(set) var isComplete = true
-  private let budget: SearchBudget
 
   /// The most running machines that one plan moves, which bounds the number of searches.
   private static let maxMoves = 4
 
   init(_ given: PlanRequest, budget: SearchBudget) {
     request = given
-    self.budget = budget
     guard var found = search(given, budget: budget) else { return }
     // Without stated goals, each type becomes one if it can. With them, it is covered if that is free.
     let isDefault = !given.assumed.isEmpty && given.required.isEmpty

@@ -110,9 +110,9 @@ public final class LeaderElection: Sendable {
   }
 
   private static func duration(_ timing: Timing, in invocation: Invocation) -> Fact<Int64> {
-    value(of: timing.flag(of: invocation.component), in: invocation, default: timing.standard) {
-      try? GoDuration.parse($0).get()
-    }
+    value(
+      of: timing.flag(of: invocation.component), in: invocation, default: timing.standard,
+      parse: GoDuration.parse)
   }
 
   /// Returns a setting. A scheduler's `--config` file may set it, but flags take precedence

@@ -95,23 +95,16 @@ public struct LeaseTimings: Hashable, Sendable {
 extension Int64 {
   /// Returns the difference, clamped on overflow.
   public func saturatingSubtract(_ other: Int64) -> Int64 {
-    let (value, overflow) = subtractingReportingOverflow(other)
-    guard overflow else { return value }
-    return other > 0 ? .min : .max
+    Int64(clamping: Int128(self) - Int128(other))
   }
 
   /// Returns the sum, clamped on overflow.
   public func saturatingAdd(_ other: Int64) -> Int64 {
-    let (value, overflow) = addingReportingOverflow(other)
-    guard overflow else { return value }
-    return other > 0 ? .max : .min
+    Int64(clamping: Int128(self) + Int128(other))
   }
 
   /// Returns the product, clamped on overflow.
   public func saturatingMultiply(_ other: Int64) -> Int64 {
-    let (value, overflow) = multipliedReportingOverflow(by: other)
-    guard overflow else { return value }
-    let haveSameSign = (self > 0) == (other > 0)
-    return haveSameSign ? .max : .min
+    Int64(clamping: Int128(self) * Int128(other))
   }
 }

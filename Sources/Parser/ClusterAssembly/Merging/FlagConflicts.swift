@@ -112,8 +112,7 @@ extension ClusterBuilder {
     if words(left) == words(right) { return true }
     if let left = GoInt.parse(left), let right = GoInt.parse(right) { return left == right }
     if let left = GoBool.parse(left), let right = GoBool.parse(right) { return left == right }
-    guard let left = try? GoDuration.parse(left).get(),
-      let right = try? GoDuration.parse(right).get()
+    guard let left = GoDuration.parse(left), let right = GoDuration.parse(right)
     else { return false }
     return left == right
   }

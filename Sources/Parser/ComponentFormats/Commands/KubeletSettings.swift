@@ -117,7 +117,7 @@ extension FactReader {
       mark(Located(value.text, value.valueSpan), .refusedValue(.form(.text)))
     }
     let periods = ["shutdownGracePeriod", "shutdownGracePeriodCriticalPods"].map { node[$0] }
-    let times = periods.map { $0.flatMap { try? GoDuration.parse($0.text).get() } }
+    let times = periods.map { $0.flatMap { GoDuration.parse($0.text) } }
     if let part = periods[1], let whole = times[0], let time = times[1], time > whole {
       mark(Located(part.text, part.valueSpan), .refusedValue(.form(.shorterPeriod)))
     }

@@ -130,7 +130,7 @@ package struct ComponentConfigReader {
       return nil
     }
     let isDuration = LeaderElection.Timing(rawValue: name) != nil
-    if isDuration, (try? GoDuration.parse(text.value).get()) == 0 { return nil }
+    if isDuration, GoDuration.parse(text.value) == 0 { return nil }
     let known = value.bool().map { $0 ? "true" : "false" } ?? text.value
     return Flag(name, facts.flagValue(Located(known, text.span)), in: (key, value))
   }

@@ -42,7 +42,7 @@ package struct FieldTypes {
       case .truth: node.bool() != nil
       case .number: node.int() != nil
       case .text: node.kind != .scalar || node.isString
-      case .duration: node.isString && (try? GoDuration.parse(node.text).get()) != nil
+      case .duration: node.isString && GoDuration.parse(node.text) != nil
       default: true
       }
     return isRight ? nil : form

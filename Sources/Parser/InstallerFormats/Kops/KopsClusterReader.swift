@@ -84,7 +84,7 @@ struct KopsClusterReader {
     readSettings(of: cluster, path)
     if let text = cluster["manager"]?.located("backupInterval") {
       var backup = Backup(at: text.span)
-      let seconds = (try? GoDuration.parse(text.value).get()).map { Int($0 / 1_000_000_000) }
+      let seconds = GoDuration.parse(text.value).map { Int($0 / 1_000_000_000) }
       backup.interval = seconds.flatMap { $0 > 0 ? $0 : nil }
       (backup.schedule, backup.storage) = (text.value, .elsewhere)
       part.stated.maintenance.serverBackups = [backup]

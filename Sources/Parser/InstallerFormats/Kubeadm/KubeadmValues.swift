@@ -92,7 +92,7 @@ struct KubeadmValues {
     case .algorithm: return RefusedValue.algorithms.contains(text)
     case .domain: return isDomain(text)
     case .pullPolicy: return ["", "Always", "IfNotPresent", "Never"].contains(text)
-    case .duration: return (try? GoDuration.parse(text).get()) != nil
+    case .duration: return GoDuration.parse(text) != nil
     case .key: return isCertificateKeyOrRedacted(text)
     case .token: return isBootstrapTokenOrRedacted(text)
     case .repository: return isImageRepository(text)

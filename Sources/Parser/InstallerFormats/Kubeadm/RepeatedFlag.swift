@@ -34,7 +34,7 @@ package struct RepeatedFlag {
   /// A flag of another type may collect all of its values. If the types differ, as in `15` and `15s`, one value is
   /// invalid, and the component rejects it in either order.
   private static func haveOneScalarType(_ values: [String]) -> Bool {
-    values.allSatisfy { (try? GoDuration.parse($0).get()) != nil }
+    values.allSatisfy { GoDuration.parse($0) != nil }
       || values.allSatisfy { GoInt.parse($0) != nil }
       || values.allSatisfy { GoBool.parse($0) != nil }
   }

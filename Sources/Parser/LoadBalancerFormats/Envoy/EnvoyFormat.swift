@@ -217,7 +217,7 @@ struct EnvoyReader {
 
   private func duration(_ node: DataNode?) -> Fact<Int64> {
     guard let node, node.kind == .scalar else { return .unknown("the value is not set") }
-    guard let value = try? GoDuration.parse(node.text).get() else {
+    guard let value = GoDuration.parse(node.text) else {
       return .unknown("`\(node.text.prefix(60))`")
     }
     return .stated(value / 1_000_000, node.valueSpan)

@@ -217,7 +217,7 @@ extension DescriptionReader {
     }
 
     // etcd rejects a value such as `100ms`, but a key such as `heartbeatInterval` is not the flag itself.
-    guard !isKeyTheFlag, let nanoseconds = try? GoDuration.parse(value).get() else { return nil }
+    guard !isKeyTheFlag, let nanoseconds = GoDuration.parse(value) else { return nil }
     return String(nanoseconds / 1_000_000)
   }
 
@@ -225,7 +225,7 @@ extension DescriptionReader {
   private mutating func duration(_ text: Located<String>, unit: Int64?) -> String? {
     let digits = text.value.prefix { $0.isNumber || $0 == "." }
     guard let number = Double(digits), number < 1e6 else { return nil }
-    let isGoDuration = (try? GoDuration.parse(text.value).get()) != nil
+    let isGoDuration = GoDuration.parse(text.value) != nil
     guard !isGoDuration else { return nil }
 
     let suffix = String(text.value.dropFirst(digits.count))

@@ -194,7 +194,7 @@ package struct RequirementsReader {
 
   /// Parses a Go duration into nanoseconds, allowing a leading number of days: `180d`, `1d12h`.
   package static func duration(_ text: String) -> Int64? {
-    guard let dayUnit = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
+    guard let dayUnit = text.firstIndex(of: "d") else { return GoDuration.parse(text) }
     // The limit keeps the nanoseconds within `Int64`.
     guard let days = Double(text[..<dayUnit]), days >= 0, days < 100_000 else { return nil }
 
@@ -203,7 +203,7 @@ package struct RequirementsReader {
     let rest = text[text.index(after: dayUnit)...]
     if rest.isEmpty { return dayPart }
 
-    guard let timePart = try? GoDuration.parse(String(rest)).get(), timePart >= 0 else {
+    guard let timePart = GoDuration.parse(String(rest)), timePart >= 0 else {
       return nil
     }
     let (sum, overflow) = dayPart.addingReportingOverflow(timePart)

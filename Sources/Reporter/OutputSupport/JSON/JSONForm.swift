@@ -3,15 +3,21 @@ package import Syntax
 /// A JSON encoder paired with its schema, so that the two cannot drift apart.
 package struct JSONForm<Value> {
   package let shape: Shape
-  package let value: (Value) -> JSONValue
   /// Writes a value. Arrays and objects are written part by part, so that a large report is never
   /// held as a tree.
-  fileprivate var write: (inout JSONWriter, Value) -> Void
+  fileprivate let write: (inout JSONWriter, Value) -> Void
 
   package init(shape: Shape, value: @escaping (Value) -> JSONValue) {
-    self.shape = shape
-    self.value = value
-    write = { $0.write(value($1)) }
+    self.init(shape) { $0.write(value($1)) }
+  }
+
+  private init(_ shape: Shape, write: @escaping (inout JSONWriter, Value) -> Void) {
+    (self.shape, self.write) = (shape, write)
+  }
+
+  /// Returns the form of a value that is written as one of its parts.
+  package func of<Whole>(_ part: @escaping (Whole) -> Value) -> JSONForm<Whole> {
+    JSONForm<Whole>(shape) { write(&$0, part($1)) }
   }
 
   /// Returns `value` as a complete JSON document.
@@ -21,11 +27,9 @@ package struct JSONForm<Value> {
 
   /// A nullable version of this form.
   package var orNull: JSONForm<Value?> {
-    var form = JSONForm<Value?>(shape: .nullable(shape)) { [value] in $0.map(value) ?? .null }
-    form.write = { [write] writer, part in
+    JSONForm<Value?>(.nullable(shape)) { writer, part in
       if let part { write(&writer, part) } else { writer.write(.null) }
     }
-    return form
   }
 
   /// An object with these keys.
@@ -34,14 +38,9 @@ package struct JSONForm<Value> {
   ) -> JSONForm {
     var keys = JSONKeys<Value>()
     describe(&keys)
-    let (parts, writers) = (keys.parts, keys.writers)
-    var form = JSONForm(shape: .object(about, keys.keys)) { whole in
-      .object(parts.compactMap { $0(whole) })
-    }
-    form.write = { writer, whole in
+    return JSONForm(.object(about, keys.keys)) { [writers = keys.writers] writer, whole in
       writer.writeObject { for write in writers { write(&$0, whole) } }
     }
-    return form
   }
 
   /// Returns the form of a report's top-level object, which starts with `formatVersion`.
@@ -56,23 +55,27 @@ package struct JSONForm<Value> {
 
   /// An array of items of one form.
   package static func list<Item>(of item: JSONForm<Item>) -> JSONForm where Value == [Item] {
-    var form = JSONForm(shape: .list(of: item.shape)) { .list($0.map(item.value)) }
-    form.write = { $0.writeList($1, item.write) }
-    return form
+    JSONForm(.list(of: item.shape)) { $0.writeList($1, item.write) }
   }
 
   /// Returns the form of an object with arbitrary keys, which `keys` describes.
   package static func map<Part>(
     of part: JSONForm<Part>, keys: String
   ) -> JSONForm where Value == [(String, Part)] {
-    JSONForm(shape: .map(of: part.shape, keys: keys)) { .object($0.map { ($0, part.value($1)) }) }
+    JSONForm(.map(of: part.shape, keys: keys)) { writer, entries in
+      writer.writeObject { writer in
+        for (key, value) in entries {
+          writer.write(key: key)
+          part.write(&writer, value)
+        }
+      }
+    }
   }
 }
 
 /// The keys of an object, in their order.
 package struct JSONKeys<Value> {
   fileprivate var keys: [ObjectShape.Key] = []
-  fileprivate var parts: [(Value) -> (key: String, value: JSONValue)?] = []
   fileprivate var writers: [(inout JSONWriter, Value) -> Void] = []
 
   /// Adds a required key. `about` documents it in the schema, and `part` extracts its value.
@@ -82,7 +85,6 @@ package struct JSONKeys<Value> {
   ) {
     let shape = form.shape
     keys.append(.init(name, shape, isRequired: true, about))
-    parts.append { (name, form.value(part($0))) }
     writers.append { writer, whole in
       writer.write(key: name)
       form.write(&writer, part(whole))
@@ -104,7 +106,6 @@ package struct JSONKeys<Value> {
   ) {
     let shape = form.shape
     keys.append(.init(name, shape, about))
-    parts.append { part($0).map { (name, form.value($0)) } }
     writers.append { writer, whole in
       guard let value = part(whole) else { return }
       writer.write(key: name)

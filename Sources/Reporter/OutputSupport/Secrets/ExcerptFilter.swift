@@ -96,7 +96,7 @@ extension Cluster {
       return isPlain ? EndpointURL.parse(text).map { [text, $0.host] } ?? [] : []
     }
     let durations = flagSets.flatMap(\.flags).filter { Vocabulary.isHarmless(key: $0.name.utf8) }
-      .compactMap(\.text).filter { (try? GoDuration.parse($0).get()) != nil }
+      .compactMap(\.text).filter { GoDuration.parse($0) != nil }
     return hosts + durations
   }
 

@@ -185,9 +185,3 @@ private func withoutCommonEnds<Item: Equatable>(_ old: [Item], _ new: [Item]) ->
   let tail = zip(old[head...].reversed(), new[head...].reversed()).prefix { $0 == $1 }.count
   return (Array(old[head...].dropLast(tail)), Array(new[head...].dropLast(tail)))
 }
-
-extension Range<Int> {
-  fileprivate func shifted(by offset: Int) -> Range<Int> {
-    lowerBound + offset..<upperBound + offset
-  }
-}

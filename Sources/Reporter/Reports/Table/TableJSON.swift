@@ -52,9 +52,8 @@ package enum TableJSON {
 
   /// The encoder for the results of all services.
   static var services: JSONForm<Assessment> {
-    let list = JSONForm<[Answer]>.list(of: service)
-    return JSONForm<Assessment>(shape: list.shape) { assessment in
-      list.value(Service.allCases.map { Answer(service: $0, assessment: assessment) })
+    JSONForm<[Answer]>.list(of: service).of { assessment in
+      Service.allCases.map { Answer(service: $0, assessment: assessment) }
     }
   }
 

@@ -23,8 +23,6 @@ public struct UnitFile: Sendable {
     public let keySpan: Span
     /// The joined value, trimmed of whitespace. Quotes and escapes are not decoded.
     public let value: MappedText
-    /// The span from the key to the end of the entry's last line, excluding the line break.
-    public let span: Span
     /// The broken line continuations, where systemd ends the command but `value` continues.
     public let breaks: [Break]
 

@@ -171,7 +171,7 @@ struct UnitFileReader {
     let entry = UnitFile.Entry(
       section: section.name, key: value.string(key), keySpan: value.span(of: key),
       value: value.slice(value.trimmed(equals + 1..<content.upperBound)),
-      span: text.span(of: line.extent), breaks: line.breaks)
+      breaks: line.breaks)
     unit.sections[unit.sections.count - 1].entries.append(entry)
   }
 

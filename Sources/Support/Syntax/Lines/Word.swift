@@ -102,7 +102,8 @@ extension Word {
 }
 
 extension Range<Int> {
-  func shifted(by distance: Int) -> Range<Int> {
+  /// Returns the range moved by a distance.
+  package func shifted(by distance: Int) -> Range<Int> {
     (lowerBound + distance)..<(upperBound + distance)
   }
 }

@@ -14,7 +14,7 @@ public enum CronSchedule {
   public static func longestGap(_ text: String) -> Int? {
     let fields = (shorthands[text] ?? text).split(separator: " ").filter { !$0.hasSubstring("TZ=") }
     if fields.count == 2, fields[0] == "@every" {
-      return (try? GoDuration.parse(String(fields[1])).get()).map {
+      return GoDuration.parse(String(fields[1])).map {
         max(1, Int($0 / 1_000_000_000))
       }
     }

@@ -1,71 +1,45 @@
 /// Parses durations as Go's `time.ParseDuration` does, and formats them in Go's syntax.
 public enum GoDuration {
-  /// The reason that a string is not a valid duration.
-  public struct Failure: Error, Hashable, Sendable {
-    public let message: String
-  }
-
   /// Returns the nanoseconds in a duration such as `15s`, `1h2m`, `1.5h`, `-3s` or `10µs`, exactly
-  /// as Go computes them.
-  public static func parse(_ text: String) -> Result<Int64, Failure> {
+  /// as Go computes them, or `nil` if Go rejects it.
+  public static func parse(_ text: String) -> Int64? {
     var text = text
     return text.withUTF8 { parse($0) }
   }
 
-  private static func parse(_ bytes: UnsafeBufferPointer<UInt8>) -> Result<Int64, Failure> {
+  private static func parse(_ bytes: UnsafeBufferPointer<UInt8>) -> Int64? {
     let isNegative = bytes.first == UInt8(ascii: "-")
     var position = isNegative || bytes.first == UInt8(ascii: "+") ? 1 : 0
-    if bytes.count == position + 1, bytes[position] == UInt8(ascii: "0") { return .success(0) }
-    guard position < bytes.count else { return .failure(Failure(message: "empty duration")) }
-    var total: UInt64 = 0
+    if bytes.count == position + 1, bytes[position] == UInt8(ascii: "0") { return 0 }
+    guard position < bytes.count else { return nil }
+    var total: Int128 = 0
     while position < bytes.count {
-      switch segment(bytes, &position) {
-      case .failure(let failure): return .failure(failure)
-      case .success(let value):
-        let (sum, isOverflow) = total.addingReportingOverflow(value)
-        guard !isOverflow, sum <= 1 << 63 else { return .failure(overflowFailure) }
-        total = sum
-      }
+      guard let value = segment(bytes, &position), value <= 1 << 63 else { return nil }
+      total += value
     }
-    if isNegative { return .success(total == 1 << 63 ? .min : -Int64(total)) }
-    return total < 1 << 63 ? .success(Int64(total)) : .failure(overflowFailure)
+    return Int64(exactly: isNegative ? -total : total)
   }
 
-  private static let overflowFailure = Failure(message: "longer than 292 years")
-
   /// Parses one number and its unit into nanoseconds.
-  private static func segment(
-    _ bytes: UnsafeBufferPointer<UInt8>, _ position: inout Int
-  ) -> Result<UInt64, Failure> {
+  private static func segment(_ bytes: UnsafeBufferPointer<UInt8>, _ position: inout Int) -> Int128?
+  {
     let integer = digits(bytes, &position)
     var fraction = position..<position
     if position < bytes.count, bytes[position] == UInt8(ascii: ".") {
       position += 1
       fraction = digits(bytes, &position)
     }
-    guard !integer.isEmpty || !fraction.isEmpty else {
-      return .failure(Failure(message: "missing number before the unit"))
-    }
+    guard !integer.isEmpty || !fraction.isEmpty else { return nil }
     let start = position
     while position < bytes.count, !bytes[position].isDigit, bytes[position] != UInt8(ascii: ".") {
       position += 1
     }
     let unit = UnsafeBufferPointer(rebasing: bytes[start..<position])
-    guard let scale = scale(of: unit) else {
-      let name = String(decoding: unit, as: UTF8.self)
-      return .failure(Failure(message: unit.isEmpty ? "missing unit" : "unknown unit `\(name)`"))
-    }
-    var value: UInt64 = 0
-    for digit in bytes[integer] {
-      let (product, first) = value.multipliedReportingOverflow(by: 10)
-      let (sum, second) = product.addingReportingOverflow(UInt64(digit - 48))
-      guard !first, !second, sum <= 1 << 63 else { return .failure(overflowFailure) }
-      value = sum
-    }
-    let (whole, isOverflow) = value.multipliedReportingOverflow(by: scale)
-    guard !isOverflow, whole <= 1 << 63 else { return .failure(overflowFailure) }
-    if fraction.isEmpty { return .success(whole) }
-    return .success(whole + nanoseconds(ofFraction: bytes[fraction], scale: scale))
+    guard let scale = scale(of: unit),
+      let value = integer.isEmpty ? 0 : UInt64(String(decoding: bytes[integer], as: UTF8.self))
+    else { return nil }
+    return Int128(value) * Int128(scale)
+      + Int128(nanoseconds(ofFraction: bytes[fraction], scale: scale))
   }
 
   /// As Go does: digits beyond what 63 bits hold are dropped, the product is truncated.

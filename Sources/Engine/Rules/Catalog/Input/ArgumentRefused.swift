@@ -1,3 +1,4 @@
+import Algorithms
 import ClusterModel
 import Syntax
 
@@ -82,18 +83,12 @@ struct ArgumentRefused: Rule {
 
   /// Returns the rejected arguments, with consecutive non-flag arguments grouped together.
   private static func rejectedArgumentGroups(in view: ClusterView) -> [[TextMark]] {
-    var rejectedArgumentGroups: [[TextMark]] = []
-    for mark in view.marks {
-      guard case .refusedArgument(_, let fault) = mark.kind else { continue }
-      if fault == .noFlag, let last = rejectedArgumentGroups.last?.last, last.kind == mark.kind,
-        areAdjacent(last, mark, view)
-      {
-        rejectedArgumentGroups[rejectedArgumentGroups.count - 1].append(mark)
-      } else {
-        rejectedArgumentGroups.append([mark])
-      }
+    func fault(of mark: TextMark) -> RefusedArgument? {
+      if case .refusedArgument(_, let fault) = mark.kind { fault } else { nil }
     }
-    return rejectedArgumentGroups
+    return view.marks.filter { fault(of: $0) != nil }
+      .chunked { fault(of: $1) == .noFlag && $0.kind == $1.kind && areAdjacent($0, $1, view) }
+      .map(Array.init)
   }
 
   /// Returns whether only whitespace and line continuations separate two marks.

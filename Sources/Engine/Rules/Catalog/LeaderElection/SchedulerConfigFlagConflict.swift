@@ -80,8 +80,8 @@ struct SchedulerConfigFlagConflict: Rule {
 
     let isDuration = LeaderElection.Timing(rawValue: flag) != nil
     if isDuration {
-      guard case .success(let firstDuration) = GoDuration.parse(first),
-        case .success(let secondDuration) = GoDuration.parse(second)
+      guard let firstDuration = GoDuration.parse(first),
+        let secondDuration = GoDuration.parse(second)
       else { return false }
       return firstDuration == secondDuration
     }

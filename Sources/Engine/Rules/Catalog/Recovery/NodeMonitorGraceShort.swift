@@ -38,7 +38,7 @@ struct NodeMonitorGraceShort: Rule {
       guard let (flag, set) = invocation.flag(Self.flag),
         view.isWritten(Self.flag, in: invocation),
         let release = view.release(of: view.cluster.flagSets[set]), release >= Self.first,
-        let grace = flag.text.flatMap({ try? GoDuration.parse($0).get() }), grace > 0,
+        let grace = flag.text.flatMap(GoDuration.parse), grace > 0,
         grace <= Self.deadConnectionTimeout
       else { return nil }
       var violation = Violation(

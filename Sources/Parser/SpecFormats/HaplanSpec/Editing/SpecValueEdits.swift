@@ -36,7 +36,7 @@ package struct SpecValueEdits {
     let digits = written.prefix { $0.isNumber || $0 == "." }
     let unit = written.dropFirst(digits.count)
     guard let number = Double(digits), number > 0,
-      let before = try? GoDuration.parse(old).get(), let after = try? GoDuration.parse(value).get()
+      let before = GoDuration.parse(old), let after = GoDuration.parse(value)
     else { return [TextEdit(flag.valueSpan, isQuoted ? value : text.scalar(value))] }
     let scaled = (Double(after) / Double(before) * number * 1000).rounded() / 1000
     let amount = Int(exactly: scaled).map(String.init) ?? "\(scaled)"

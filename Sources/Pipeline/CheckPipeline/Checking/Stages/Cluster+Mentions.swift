@@ -39,8 +39,8 @@ extension Cluster {
       return GoBool.parse(value) == GoBool.parse(stated ?? "\(LeaderElection.electsByDefault)")
     case .lease, .renewDeadline, .retryPeriod:
       let standard = LeaderElection.Timing(rawValue: setting.flag)?.standard
-      let effective = stated.map { try? GoDuration.parse($0).get() } ?? standard
-      return effective != nil && effective == (try? GoDuration.parse(value).get())
+      let effective = stated.map { GoDuration.parse($0) } ?? standard
+      return effective != nil && effective == GoDuration.parse(value)
     case .heartbeat: return value == stated ?? "\(defaultEtcdTiming.heartbeat)"
     case .electionTimeout: return value == stated ?? "\(defaultEtcdTiming.election)"
     case .etcdServers, .datastore, .clusterInit: return value == stated
