@@ -10,7 +10,7 @@ extension SourceFact {
     var segments = directory.split(separator: "/", omittingEmptySubsequences: false).map(
       String.init)
     for segment in path.split(separator: "/").map(String.init) where segment != "." {
-      if segment == "..", let last = segments.last, last != "..", !last.isEmpty {
+      if segment == "..", let last = segments.last, !["..", ".", ""].contains(last) {
         segments.removeLast()
       } else {
         segments.append(segment)

@@ -45,6 +45,16 @@ import Testing
     "{name: e\($0), clientURL: \"https://10.0.0.\($0):2379\"}"
   }
 
+  @Test(arguments: ["cluster.yaml", "./cluster.yaml", "../prod/cluster.yaml"])
+  func `a source above the spec is read, however the spec's path is spelled`(path: String) throws {
+    let directory = try TemporaryDirectory()
+    try directory.write("hosts.ini", "[kube_control_plane]\nm1\nm2\n[etcd]\nm1\nm2\n")
+    try directory.write("prod/cluster.yaml", Specs.spec(named: "prod", "sources: [../hosts.ini]"))
+
+    let result = try Haplan.run(["check", path], cwd: directory.url.appending(path: "prod"))
+    #expect(result.stdout.contains("etcd-two-members"), "\(result)")
+  }
+
   @Test func `versions match with or without the v prefix`() throws {
     let directory = try TemporaryDirectory()
     let kubeadm = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
