@@ -52,6 +52,9 @@ package final class Assessment {
   /// The machine tolerance of `supposed`, from a cache that similar clusters share. If this is `nil`, use
   /// `supposed` itself.
   package private(set) lazy var typicalTolerance = findTypicalTolerance()
+  /// Every event that some failure can cause, with its time after the worst single failure. They are sorted as in
+  /// a timeline: earliest first, then those of unknown time, and unbounded ones last.
+  package private(set) lazy var timelineEvents = findTimelineEvents()
   /// Whether the rules report an error for an outage, before any is suppressed. If they do not, the
   /// evidence is too weak for the verdict too. Ask only about a cluster that is down.
   package private(set) lazy var isOutageProven = rules?.provesOutage(self) ?? true

@@ -26,15 +26,14 @@ extension Assessment {
     }
   }
 
-  /// Every event that some failure can cause, with its time after the worst single failure. They are sorted as in
-  /// a timeline: earliest first, then those of unknown time, and unbounded ones last.
-  package var timelineEvents: [TimelineEvent] {
+  /// Computes the value that `timelineEvents` caches.
+  func findTimelineEvents() -> [TimelineEvent] {
     events { component in
       [Takeover(time: takeover(of: component), waits: effectiveWaits(of: component))]
     }
   }
 
-  /// The same, with a takeover and the events after it once for each combination of waits. A failure meets the
+  /// The `timelineEvents`, with a takeover and the events after it once for each combination of waits. A failure meets the
   /// conditions of exactly one.
   package var conditionalTimelineEvents: [TimelineEvent] { events(takeovers: takeoversByFailure) }
 

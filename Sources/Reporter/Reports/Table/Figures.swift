@@ -24,6 +24,7 @@ package enum Figures {
   }
 
   private static func isAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
+    guard scalar.isASCII else { return scalar.properties.isAlphabetic }
+    return UInt8(scalar.value).isLetter || UInt8(scalar.value).isDigit
   }
 }
