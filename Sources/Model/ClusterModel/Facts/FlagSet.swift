@@ -82,8 +82,8 @@ public final class FlagSet: Sendable {
   public let isRefused: Bool
   /// Whether the flags are an installer's constant defaults, which are valid and correctly spelled.
   public let isBuiltIn: Bool
-  /// Most lookups miss, and this makes a miss cheap.
-  let nameFilter: NameFilter
+  /// The lengths of the flag names. Most lookups miss, and this makes a miss cheap.
+  let lengths: NameLengths
 
   public init(
     component: Component, machines: Machines = .all, flags: [Flag], absence: Absence = .isDefault,
@@ -103,7 +103,7 @@ public final class FlagSet: Sendable {
     self.isRunning = isRunning
     self.isRefused = isRefused
     self.isBuiltIn = isBuiltIn
-    nameFilter = NameFilter(flags)
+    lengths = NameLengths(flags)
   }
 
   /// Whether the set is a full command line. An installer's config or a spec may list only some of
@@ -157,7 +157,7 @@ public final class FlagSet: Sendable {
 
   /// Returns the effective flag: the last occurrence, or all of them joined for a list flag.
   public func flag(_ name: String) -> Flag? {
-    guard nameFilter.mayContain(name) else { return nil }
+    guard lengths.contains(name) else { return nil }
     let length = name.utf8.count
     let place = flags.indices.last {
       flags[$0].name.utf8.count == length && flags[$0].name == name

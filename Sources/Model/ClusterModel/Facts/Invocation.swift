@@ -9,16 +9,16 @@ public final class Invocation: Sendable {
   /// The indices into the cluster's flag sets, from the most general to the most specific.
   public let layers: [Int]
   private let sets: [FlagSet]
-  private let nameFilter: NameFilter
+  private let lengths: NameLengths
 
   public init(component: Component, machine: String?, layers: [Int], sets: [FlagSet]) {
     self.component = component
     self.machine = machine
     self.layers = layers
     self.sets = sets
-    var nameFilter = NameFilter([])
-    for set in sets { nameFilter.formUnion(set.nameFilter) }
-    self.nameFilter = nameFilter
+    var lengths = NameLengths([])
+    for set in sets { lengths.formUnion(set.lengths) }
+    self.lengths = lengths
   }
 
   /// Returns the command line with one more flag set on top, which has this index in the cluster.
@@ -40,7 +40,7 @@ public final class Invocation: Sendable {
 
   /// Returns the effective flag, and the index of the flag set that contains it.
   public func flag(_ name: String) -> (flag: Flag, flagSet: Int)? {
-    guard nameFilter.mayContain(name) else { return nil }
+    guard lengths.contains(name) else { return nil }
     for index in sets.indices.reversed() {
       if let flag = sets[index].flag(name) { return (flag, layers[index]) }
     }

@@ -9,7 +9,6 @@ struct KubeadmKeys {
   /// A valid key with everything that the tables say about it, so that a document needs no lookups.
   private final class Key: Sendable {
     let name: String
-    let nameLength: Int
     /// The path of the key's value.
     let path: String
     /// The valid keys of the value, if they are known.
@@ -20,7 +19,7 @@ struct KubeadmKeys {
     let valueRules: KubeadmValues
 
     init(_ name: String, in parent: String) {
-      (self.name, nameLength) = (name, name.utf8.count)
+      self.name = name
       path = "\(parent).\(name)"
       children = keys(at: path)
       move = movedKeys[name]
@@ -201,8 +200,7 @@ struct KubeadmKeys {
   }
 
   private func lookUp(_ name: DataNode, among keys: [Key]) -> KeyStatus {
-    let length = name.withText { $0.count }
-    let key = keys.first { $0.nameLength == length && name.textEquals($0.name) }
+    let key = keys.first { name.textEquals($0.name) }
     // A valid key caches its entry of `movedKeys`, which saves the lookup.
     let move = if let key { key.move } else { Self.movedKeys[name.text] }
 

@@ -42,6 +42,9 @@ package enum PathName {
   /// Returns a path without `.` segments, and with `..` resolved where possible.
   package static func normalized(_ path: String) -> String {
     let isAbsolute = path.hasPrefix("/")
+    let mayChange = path.hasSubstring("/.") || path.hasSubstring("//") || path.hasSuffix("/")
+    if isAbsolute, !mayChange { return path }
+
     var segments: [String] = []
     for segment in path.words(separatedBy: "/") where segment != "." {
       let goesUp = segment == ".." && (isAbsolute || segments.last ?? ".." != "..")
