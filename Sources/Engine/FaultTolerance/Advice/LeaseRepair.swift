@@ -189,10 +189,7 @@ struct LeaseRepair {
 
   private static func roundedUp(_ duration: Int64, to step: Int64) -> Int64? {
     let rest = duration % step
-    guard rest > 0 else { return duration }
-
-    let (value, overflow) = duration.addingReportingOverflow(step - rest)
-    return overflow ? nil : value
+    return rest > 0 ? Int64(exactly: Int128(duration) + Int128(step - rest)) : duration
   }
 }
 

@@ -72,7 +72,6 @@ struct FailureLimits: Hashable {
   }
 
   private static func sum(_ left: Int, _ right: Int) -> Int {
-    let (sum, isTooLarge) = left.addingReportingOverflow(right)
-    return isTooLarge ? .max : sum
+    Int(clamping: Int128(left) + Int128(right))
   }
 }

@@ -119,7 +119,6 @@ public struct VRRPScript: Sendable {
     guard let interval = interval.value, let fall = fall.value, fall > 0, interval >= 0 else {
       return nil
     }
-    let (product, isOverflow) = interval.multipliedReportingOverflow(by: Int64(fall))
-    return isOverflow ? nil : product
+    return Int64(exactly: Int128(interval) * Int128(fall))
   }
 }

@@ -18,6 +18,16 @@ extension EditedText {
     domains.map { ($0.level, scalar($0.name)) }
   }
 
+  /// Returns data in flow style.
+  package func flow(_ data: JSONValue) -> String {
+    switch data {
+    case .object(let entries): mapping(entries.map { ($0.key, flow($0.value)) })
+    case .list(let items): list(items.map(flow))
+    case .text(let value): scalar(value)
+    case .number, .boolean, .null: data.flowYAML
+    }
+  }
+
   /// Returns a flow list. The items must already be formatted.
   package func list(_ items: [String]) -> String { "[\(items.joined(separator: ", "))]" }
 

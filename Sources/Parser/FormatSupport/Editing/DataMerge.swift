@@ -43,7 +43,7 @@ package struct DataMerge {
     let added = entries.filter { mapping.entry($0.key) == nil }
     if added.isEmpty { return edits }
     guard mapping.style == .block else {
-      return edits + text.addition(of: added.map { ($0.key, flow($0.value)) }, after: last)
+      return edits + text.addition(of: added.map { ($0.key, text.flow($0.value)) }, after: last)
     }
     let lines = block(.object(added)).map { indent(of: last) + $0 }
     return edits + [text.insertionOfLines(lines, below: lastOffset(of: last))]
@@ -67,7 +67,7 @@ package struct DataMerge {
   private func edits(appending items: [JSONValue], to list: DataNode) -> [TextEdit]? {
     guard let last = list.writtenChildren.last else { return nil }
     guard list.style == .block else {
-      return text.addition(ofItems: items.map(flow), after: last.span.range)
+      return text.addition(ofItems: items.map(text.flow), after: last.span.range)
     }
 
     let indent = text.prefix(of: Int(last.span.start)).prefix { $0 == " " }
@@ -80,7 +80,7 @@ package struct DataMerge {
   private func edits(filling entry: WrittenChild, with data: JSONValue) -> [TextEdit]? {
     let body = entry.value.bodySpan
     guard entry.parent.style == .block else {
-      return [TextEdit(body, (body.range.isEmpty ? " " : "") + flow(data))]
+      return [TextEdit(body, (body.range.isEmpty ? " " : "") + text.flow(data))]
     }
     guard let colonEnd = endOfColon(of: entry) else { return nil }
 
@@ -142,29 +142,18 @@ package struct DataMerge {
 
   // MARK: Text
 
-  private func flow(_ data: JSONValue) -> String {
-    switch data {
-    case .object(let entries): text.mapping(entries.map { ($0.key, flow($0.value)) })
-    case .list(let items): text.list(items.map(flow))
-    case .text(let value): text.scalar(value)
-    case .number(let digits): digits
-    case .boolean(let value): "\(value)"
-    case .null: "null"
-    }
-  }
-
   /// Returns the lines of a value in block style, without indentation.
   private func block(_ data: JSONValue) -> [String] {
     switch data {
     case .object(let entries):
       entries.flatMap { key, value in
-        value.isCollection ? ["\(key):"] + nestedBlock(value) : ["\(key): \(flow(value))"]
+        value.isCollection ? ["\(key):"] + nestedBlock(value) : ["\(key): \(text.flow(value))"]
       }
     case .list(let items):
       items.flatMap { item in block(item).enumerated().map { ($0 == 0 ? "- " : "  ") + $1 } }
     case .text(let lines) where lines.contains("\n"):
       ["|-"] + lines.split(separator: "\n").map(String.init)
-    case .text, .number, .boolean, .null: [flow(data)]
+    case .text, .number, .boolean, .null: [text.flow(data)]
     }
   }
 

@@ -203,11 +203,8 @@ package struct RequirementsReader {
     let rest = text[text.index(after: dayUnit)...]
     if rest.isEmpty { return dayPart }
 
-    guard let timePart = GoDuration.parse(String(rest)), timePart >= 0 else {
-      return nil
-    }
-    let (sum, overflow) = dayPart.addingReportingOverflow(timePart)
-    return overflow ? nil : sum
+    guard let timePart = GoDuration.parse(String(rest)), timePart >= 0 else { return nil }
+    return Int64(exactly: Int128(dayPart) + Int128(timePart))
   }
 
   /// Reads the failure rate of each class, and of single elements under its `events`:

@@ -2,7 +2,7 @@ internal import ClusterAssembly
 package import ClusterModel
 internal import FormatRegistry
 package import InputLoading
-internal import ProjectConfig
+package import ProjectConfig
 package import SpecFormats
 package import Syntax
 
@@ -18,12 +18,11 @@ package struct ServerListReading {
     self.init(input.file, configuration: input.configuration, options: options)
   }
 
-  /// Reads a file without any `.haplan.yaml`.
-  package init?(_ file: SourceFile) { self.init(file, configuration: nil, options: Options()) }
-
   /// Reads a server list, and applies `configuration` and `options` to its cluster. Returns `nil` if
   /// the file is not a server list.
-  private init?(_ file: SourceFile, configuration: Configuration?, options: Options) {
+  package init?(
+    _ file: SourceFile, configuration: Configuration? = nil, options: Options = Options()
+  ) {
     let parsedList = FileCache([file]).withCompanions(of: nil) { ServerList(file, companions: $0) }
     guard let list = parsedList else { return nil }
     self.list = list

@@ -20,9 +20,9 @@ public enum NginxTime {
       let name = String(unit) ?? ""
       guard let scale = name.isEmpty ? 1000 : units.first(where: { $0.name == name })?.milliseconds
       else { return nil }
-      let (product, isLong) = Int64(number).multipliedReportingOverflow(by: scale)
-      let (sum, isLonger) = total.addingReportingOverflow(product)
-      guard !isLong, !isLonger else { return nil }
+      guard let sum = Int64(exactly: Int128(total) + Int128(number) * Int128(scale)) else {
+        return nil
+      }
       total = sum
     }
     return total

@@ -13,10 +13,8 @@ public enum HAProxyTime {
     let unit = String(text.utf8.dropFirst(digits.count)) ?? ""
     let scale = unit.isEmpty ? 1000 : units.first { $0.name == unit }?.microseconds
     guard let scale else { return nil }
-    let (product, isOverflow) = Int64(number).multipliedReportingOverflow(by: scale)
-    guard !isOverflow else { return nil }
-    let milliseconds = product / 1000 + (product % 1000 > 0 ? 1 : 0)
-    return milliseconds <= Int64(Int32.max) ? milliseconds : nil
+    let milliseconds = (Int128(number) * Int128(scale) + 999) / 1000
+    return Int32(exactly: milliseconds).map(Int64.init)
   }
 
   /// Formats milliseconds in the shortest form, such as `2s` or `500ms`.

@@ -25,7 +25,7 @@ package struct SpecPatch {
 
   /// Returns the edits within a value, or `nil` if it has to be replaced as a whole.
   private func edits(of node: DataNode, _ old: JSONValue, _ new: JSONValue) -> [TextEdit]? {
-    if flow(old) == flow(new) { return [] }
+    if text.flow(old) == text.flow(new) { return [] }
     guard !node.isAlias else { return nil }
     switch (node.kind, old, new) {
     case (.mapping, .object(let old), .object(let new)): return edits(ofMapping: node, old, new)
@@ -52,7 +52,7 @@ package struct SpecPatch {
     for (key, value) in new {
       let before = old.first { $0.key == key }?.value
       // Flags are edited in place, by the code that owns each one.
-      guard key != "flags", before.map(flow) != flow(value) else { continue }
+      guard key != "flags", before.map(text.flow) != text.flow(value) else { continue }
       guard let own = written.first(where: { $0.key.text == key }) else {
         added.append(entry(key, value, indent: indent))
         if before != nil, ["nodes", "members"].contains(key) {
@@ -70,7 +70,7 @@ package struct SpecPatch {
       if let inner = before.flatMap({ self.edits(of: own.value, $0, value) }) {
         edits += inner
       } else {
-        guard own.value.isCovered(by: [before, value].compactMap(\.self).map(flow)),
+        guard own.value.isCovered(by: [before, value].compactMap(\.self).map(text.flow)),
           let whole = replacement(of: own, with: entry(key, value, indent: indent))
         else { return nil }
         edits.append(whole)
@@ -105,8 +105,8 @@ package struct SpecPatch {
   /// Pairs the items by their `name`, or by their value if they have none.
   private func edits(ofList node: DataNode, _ old: [JSONValue], _ new: [JSONValue]) -> [TextEdit]? {
     func name(_ item: JSONValue) -> String {
-      guard case .object(let entries) = item else { return flow(item) }
-      return flow(entries.first { $0.key == "name" }?.value ?? item)
+      guard case .object(let entries) = item else { return text.flow(item) }
+      return text.flow(entries.first { $0.key == "name" }?.value ?? item)
     }
     let items = node.writtenChildren
     guard items.count == old.count, let last = items.last, let lastValue = old.last,
@@ -123,7 +123,7 @@ package struct SpecPatch {
         edits += inner
         continue
       }
-      guard item.value.isCovered(by: [flow(before), flow(after)]),
+      guard item.value.isCovered(by: [text.flow(before), text.flow(after)]),
         comments(in: item.span.range, of: item.value).isEmpty
       else { return nil }
       edits.append(TextEdit(item.span, written(after, at: item)))
@@ -152,42 +152,31 @@ package struct SpecPatch {
     switch value {
     case .object: text.mapping(entries(of: value), replacing: item)
     case .text(let string): text.scalar(string, like: item.value)
-    default: flow(value)
+    default: text.flow(value)
     }
   }
 
   /// Returns the entries of an object, each with its value on one line.
   private func entries(of value: JSONValue) -> [(key: String, value: String)] {
     guard case .object(let entries) = value else { return [] }
-    return entries.map { ($0.key, flow($0.value)) }
+    return entries.map { ($0.key, text.flow($0.value)) }
   }
 
   /// Returns `key: value`. In a block mapping at `indent`, a list of mappings is a block list.
   private func entry(_ key: String, _ value: JSONValue, indent: Int?) -> String {
     let lead = indent.map { text.lineBreak(at: 0) + String(repeating: " ", count: $0 + 2) }
     switch (value, lead, indent) {
-    case (.list(let items), let lead?, _) where items.contains { flow($0).hasPrefix("{") }:
+    case (.list(let items), let lead?, _) where items.contains { text.flow($0).hasPrefix("{") }:
       let texts = items.map { item in
         let lines = entries(of: item).map { "\(text.scalar($0)): \($1)" }
         return text.hasFlowItems || lines.isEmpty
-          ? flow(item) : lines.joined(separator: lead + "  ")
+          ? text.flow(item) : lines.joined(separator: lead + "  ")
       }
       return "\(text.scalar(key)):" + texts.map { "\(lead)- \($0)" }.joined()
-    case (.object(let entries), let lead?, let indent?) where flow(value).count > 60:
+    case (.object(let entries), let lead?, let indent?) where text.flow(value).count > 60:
       return "\(text.scalar(key)):"
         + entries.map { lead + entry($0.key, $0.value, indent: indent + 2) }.joined()
-    default: return "\(text.scalar(key)): \(flow(value))"
-    }
-  }
-
-  private func flow(_ value: JSONValue) -> String {
-    switch value {
-    case .text(let string): text.scalar(string)
-    case .number(let number): number
-    case .boolean(let flag): String(flag)
-    case .null: "null"
-    case .list(let items): "[\(items.map(flow).joined(separator: ", "))]"
-    case .object(let entries): text.mapping(entries.map { ($0.key, flow($0.value)) })
+    default: return "\(text.scalar(key)): \(text.flow(value))"
     }
   }
 }
