@@ -182,10 +182,9 @@ package enum System {
   package static func writeIgnoringClosedPipe(
     _ bytes: [UInt8], to descriptor: Int32
   ) throws(Failure) {
-    guard !write(bytes, to: descriptor) else { return }
-    let code = errno
-    guard code != EPIPE else { return }
-    throw Failure(message: "cannot be written: \(String(cString: strerror(code)))")
+    do { try FileDescriptor(rawValue: descriptor).writeAll(bytes) } catch {
+      if error as? Errno != .brokenPipe { throw Failure(message: "cannot be written: \(error)") }
+    }
   }
 
   /// Ignores SIGPIPE, so that a closed pipe (`haplan … | head`) fails the write instead of killing
