@@ -39,6 +39,9 @@ struct PlanInput {
       {
         read = ServerPlanRequest.request(for: servers, goals: goals, from: existing)
       }
+      if read != nil, let problem = FileReading.encodingProblem(in: file.withoutComments) {
+        read?.problems = [problem]
+      }
       if let problems = read?.problems, !problems.isEmpty {
         Output.printDiagnostics(
           ProblemReport(

@@ -61,7 +61,7 @@ extension ClusterSpecReader {
       guard let date = certificates.located(role.rawValue) else { continue }
       guard let expires = Timestamp.seconds(ofDate: date.value) ?? Timestamp.seconds(date.value)
       else {
-        facts.report("\(role.rawValue) must be a date such as 2027-03-04", date.span)
+        facts.report("\(role.rawValue) must be a valid date, such as 2027-03-04", date.span)
         continue
       }
       part.stated.maintenance.certificates.append(

@@ -4,7 +4,7 @@ internal import FormatSupport
 internal import InputLoading
 internal import ProjectConfig
 internal import SpecFormats
-internal import Syntax
+package import Syntax
 
 extension FileReading {
   /// Returns a problem if a file is empty, binary, or haplan's own config.
@@ -38,7 +38,7 @@ extension FileReading {
   }
 
   /// Returns a problem for the first byte that is not valid UTF-8, or for lines that end in CR alone.
-  static func encodingProblem(in file: SourceFile) -> InputProblem? {
+  package static func encodingProblem(in file: SourceFile) -> InputProblem? {
     let remedy =
       [".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
       ? "save as CSV UTF-8" : "save it as UTF-8"

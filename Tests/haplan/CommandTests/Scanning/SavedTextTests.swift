@@ -38,6 +38,22 @@ import Testing
   }
 
   @Test(arguments: [
+    ("a.csv", "name,site\r\na,Bonn\r\nb,Köln\r\nc,Ulm\r\n", "a.csv:3:"),
+    (
+      "a.yaml", "apiVersion: haplan.dev/v1alpha1\nkind: PlanRequest\nspec:\n  zones: [Köln, Ulm]\n",
+      "a.yaml:4:"
+    ),
+  ])
+  func `plan refuses another encoding too`(name: String, text: String, place: String) throws {
+    let directory = try TemporaryDirectory()
+    try directory.write(name, try #require(text.data(using: .isoLatin1)))
+
+    let result = try directory.haplan("plan \(name)")
+    #expect(result.status == 2 && result.stdout.isEmpty, "\(result)")
+    #expect(result.stderr.contains(place) && result.stderr.contains("is not UTF-8"), "\(result)")
+  }
+
+  @Test(arguments: [
     ("lab/hosts.ini", hosts), ("lab/hosts.ini", "[all]\na\nb\nc\n" + hosts),
     ("lab/kind.yaml", "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n"),
     (
