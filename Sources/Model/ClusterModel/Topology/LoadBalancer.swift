@@ -31,7 +31,7 @@ public struct LoadBalancer: Sendable {
     }
   }
 
-  /// The settings, which copies share. `LoadBalancerFact` describes each of them.
+  /// The settings, which copies share.
   @CopyOnWrite private var fact: LoadBalancerFact
   /// The process that this load balancer shares, and fails with; `nil` if it has its own.
   public private(set) var program: Program?
@@ -46,31 +46,54 @@ public struct LoadBalancer: Sendable {
   public private(set) var isReplica = false
   public private(set) var backends: Backends
 
+  /// The name that JSON output and `--fail` use.
   public var name: String { fact.name }
+  /// Whether haplan made up the name, because the input has only a count or a type.
   public var isUnnamed: Bool { fact.isUnnamed }
+  /// The address of its machine.
   public var address: Located<String>? { fact.address }
+  /// The VIP that it can hold, if the input gives the address.
   public var vip: Located<String>? { fact.vip }
+  /// The behavior of the VIP as an installer sets it up, if its config is not in the input.
   public var installedVIPRelease: VIPRelease? { fact.installedVIPRelease }
+  /// The listen addresses as `host:port`. An empty host means all addresses.
   public var listenAddresses: [Located<String>] { fact.listenAddresses }
+  /// All ports of the proxy, including those for statistics and other services; `nil` if any is unknown.
   public var listenPorts: Set<Int>? { fact.listenPorts }
   var boundAddresses: [String] { fact.boundAddresses }
+  /// Its own failure domains, without those of its node.
   public var domains: [FailureDomain] { fact.domains }
+  /// Whether the list of backends is complete.
   public var hasAllBackends: Bool { !fact.mayHaveMoreBackends }
+  /// The health check for all backends. A per-backend check overrides it.
   public var check: HealthCheck? { fact.check }
+  /// The setting that terminates TLS or parses HTTP, if there is one.
   public var endsTLS: Located<String>? { fact.endsTLS }
+  /// The reason why no client can connect through the load balancer.
   public var mismatch: Located<ConnectionFault>? { fact.mismatch }
+  /// The fault in the condition that routes to the API servers, if there is one.
   public var routeFault: Located<RouteFault>? { fact.routeFault }
+  /// The idle timeout in milliseconds.
   public var idleTimeout: Fact<Int64>? { fact.idleTimeout }
+  /// The keepalived instances on its machine.
   public var vrrp: [VRRPInstance] { fact.vrrp }
+  /// The leader election settings of kube-vip.
   public var kubeVIP: KubeVIPFact? { fact.kubeVIP }
+  /// The nodes that each run an instance, if a selector determines them.
   public var placement: NodeSelection? { fact.placement }
+  /// The setting that makes IPVS forward by NAT.
   public var natSetting: Span? { fact.natSetting }
+  /// Whether the VIP is announced by BGP, so that its holders may be in different networks.
   public var usesBGP: Bool { fact.usesBGP }
+  /// For a VIP without a proxy, the API server's port as the config gives it.
   public var directPort: Int? { fact.directPort }
   /// The listener of a proxy that clients bypass. The VIP then leads only to its holder's API server.
   public var bypassedListener: Span? { fact.bypassedListener }
+  /// Whether only a guess connects the load balancer with its cluster.
   public var isGuessed: Bool { fact.isGuessed }
+  /// Whether each of its programs was seen running, by the format of its config.
   public var isRunning: [FormatName: Bool] { fact.isRunning }
+  /// The location of its config.
   public var span: Span { fact.span }
 
   /// The programs that it needs: its proxy or VIP holder, and keepalived if that holds its VIP.
