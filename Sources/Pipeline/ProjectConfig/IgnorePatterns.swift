@@ -2,8 +2,6 @@ internal import Syntax
 
 #if canImport(Glibc)
   private import Glibc
-#elseif canImport(Musl)
-  private import Musl
 #else
   private import Darwin
 #endif
