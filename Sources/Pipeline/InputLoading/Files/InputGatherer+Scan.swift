@@ -58,7 +58,7 @@ extension InputGatherer {
     guard var entries = entries(of: directory, depth: depth) else { return }
     if depth > 0, isLinkedWorktree(directory, entries) { return }
     if depth > 0, Self.isVirtualenv(entries) { return skipVirtualenv(directory) }
-    if depth > 0, isKubespray(directory, entries) {
+    if isKubespray(directory, entries) {
       skipInstallerSources(of: directory, in: &entries)
     }
 
@@ -180,7 +180,7 @@ extension InputGatherer {
   {
     let names = entries.map(\.name).filter(["contrib", "docs", "roles"].contains).sorted()
     entries.removeAll { names.contains($0.name) }
-    list.installerSources += names.map { "\(directory)/\($0)" }
+    list.installerSources += names.map { directory == "." ? $0 : "\(directory)/\($0)" }
   }
 
   /// Returns whether a subdirectory is skipped without a notice.
