@@ -26,13 +26,18 @@ package enum ProfileChoice {
     if intendsHighAvailability(cluster) { return nil }
 
     guard cluster.isControlPlaneComplete else {
-      let expectsOtherNodes = cluster.endpoint != nil || cluster.stated.joined != nil
+      let joinsServer = cluster.stated.starts.contains {
+        if case .joins = $0.start { true } else { false }
+      }
+      let expectsOtherNodes = cluster.endpoint != nil || cluster.stated.joined != nil || joinsServer
       return expectsOtherNodes ? nil : .noSecondNode
     }
 
     // One node is an installer's default, whereas the author of a spec has to choose a lab.
     guard cluster.spec(stating: cluster.controlPlaneStatedAt) != nil else { return .singleNode }
-    guard let environment = cluster.stated.environment?.value, !isProduction(environment) else {
+    guard let environment = cluster.stated.environment?.value,
+      !Environment.all(in: environment).contains(.production)
+    else {
       return nil
     }
     return .environment(environment)
@@ -56,13 +61,4 @@ package enum ProfileChoice {
     return backends.filter { !$0.fact.isBootstrap }.count >= 2
   }
 
-  /// Returns whether a name such as `prod-eu` means production. `non-prod` and `preprod` do not.
-  private static func isProduction(_ environment: String) -> Bool {
-    let words = environment.inLowercase.split { !$0.isLetter }
-    if words.contains("non") || words.contains("pre") { return false }
-    return words.contains { word in
-      let isNegated = word.hasPrefix("non") || word.hasPrefix("pre")
-      return !isNegated && (word.contains("prod") || ["prd", "pro", "live"].contains(word))
-    }
-  }
 }

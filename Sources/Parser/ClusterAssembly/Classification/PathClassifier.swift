@@ -127,22 +127,10 @@ package enum PathClassifier {
     "hack", "tools", "lib", "ops", "ci", "files", "templates", "config", "configs", "conf", "etc",
     "lb", "loadbalancer", "balancer", "haproxy", "nginx", "keepalived", "vip", "etcd", "systemd",
   ]
-  /// Names of environments, each mapped to its usual spelling.
-  private static let environments: [Substring: Substring] = [
-    "prod": "prod", "production": "prod", "prd": "prod", "staging": "staging", "stage": "staging",
-    "stg": "staging", "dev": "dev", "development": "dev", "test": "test", "testing": "test",
-    "qa": "qa", "uat": "uat", "preprod": "preprod", "sandbox": "sandbox",
-  ]
-
   /// Whether a directory sorts files by tool or by kind, as `terraform` and `01-ansible` do.
   static func isLayoutDirectory(_ name: String) -> Bool {
     let words = words(in: name).filter { !$0.allSatisfy(\.isNumber) }
     return !words.isEmpty && words.allSatisfy(layoutWords.contains)
-  }
-
-  /// Returns the environments that a path mentions, such as `prod` for `envs/production/eu`.
-  static func environments(in path: String) -> Set<Substring> {
-    Set(words(in: path).compactMap { environments[$0] })
   }
 
   /// Returns the words of a path or a host that may name a cluster, such as `ams` in `nodes/ams-cp1/etcd.yaml`.
@@ -165,10 +153,9 @@ package enum PathClassifier {
 
   /// Returns whether two paths name different environments below their common directory.
   package static func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
-    let shared = environments(in: PathName.common([one, other]))
-    let (own, others) = (
-      environments(in: one).subtracting(shared), environments(in: other).subtracting(shared)
-    )
+    let shared = PathName.common([one, other])
+    let own = Environment.all(in: String(one.trimmingPrefix(shared)))
+    let others = Environment.all(in: String(other.trimmingPrefix(shared)))
     return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
   }
 
@@ -239,10 +226,8 @@ package enum PathClassifier {
   /// Returns whether a directory has a name such as `master1` or `k8s-control-plane-2`.
   static func isNumberedNode(_ name: String) -> Bool {
     let words = name.inLowercase.split { !$0.isLetter }
-    let nouns: [Substring?] = [
-      "master", "cp", "controller", "controlplane", "plane", "node", "server",
-    ]
-    return name.last?.isNumber == true && nouns.contains(words.last)
+    let nouns = RoleWords.controlPlane + ["plane", "node", "server"]
+    return name.last?.isNumber == true && nouns.contains(String(words.last ?? ""))
   }
 
   /// Whether a directory is named after a part of a machine or a step (`04-etcd`), not a machine.

@@ -31,10 +31,7 @@ struct ObjectPlacement {
     let near = beside.isEmpty ? neighborhood.indices(near: directory) : beside
     if !near.isEmpty { return (near.map { clusters[$0] }, .directory) }
     guard anchors.count == 1 else { return (clusters, .onlyCluster) }
-    let (one, other) = (
-      PathClassifier.environments(in: directory),
-      PathClassifier.environments(in: anchors[0].directory)
-    )
-    return (one.isEmpty || other.isEmpty || one == other ? clusters : [], .onlyCluster)
+    let isApart = PathClassifier.areInOtherEnvironments(directory, anchors[0].directory)
+    return (isApart ? [] : clusters, .onlyCluster)
   }
 }

@@ -137,7 +137,7 @@ extension Document {
   fileprivate func isBesideCollection(_ other: String) -> Bool {
     let name = PathName.base(other)
     return (PathClassifier.isMachineCollection(name) || PathClassifier.isLayoutDirectory(name))
-      && PathClassifier.environments(in: PathName.base(directory)).isEmpty
+      && Environment.all(in: PathName.base(directory)).isEmpty
       && PathName.directory(of: other) == PathName.directory(of: directory)
   }
 }

@@ -59,7 +59,7 @@ struct EnvironmentPartition {
     where Set(twins.map { $0.isScriptList ? $0.path : $0.machine }).count > 1 {
       for word in distinguishingWords(among: twins.map(words)) {
         claim.value = String(word)
-        evidence[claim, default: 0] += PathClassifier.environments(in: claim.value).isEmpty ? 1 : 2
+        evidence[claim, default: 0] += Environment.all(in: claim.value).isEmpty ? 1 : 2
       }
     }
     let names = evidence.filter { $0.value > 1 }.map { $0.key.value[...] }.uniqued.sorted()

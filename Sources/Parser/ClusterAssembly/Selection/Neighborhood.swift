@@ -16,7 +16,7 @@ final class Neighborhood {
   /// By directory: the documents in it, or below one of its layout directories.
   private var documentsByProjectDirectory: [String: [Int]] = [:]
   private var cache: [String: [Int]] = [:]
-  private var environments: [String: Set<Substring>] = [:]
+  private var environments: [String: Set<Environment>] = [:]
   private lazy var byIdentity: [String: [Int]] = {
     var index: [String: [Int]] = [:]
     for (number, document) in documents.enumerated() {
@@ -69,15 +69,14 @@ final class Neighborhood {
   }
 
   private func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
-    environments(in: one) != environments(in: other)
+    namesEnvironment(one) && namesEnvironment(other)
       && PathClassifier.areInOtherEnvironments(one, other)
   }
 
-  private func environments(in path: String) -> Set<Substring> {
-    if let known = environments[path] { return known }
-    let found = PathClassifier.environments(in: path)
+  private func namesEnvironment(_ path: String) -> Bool {
+    let found = environments[path] ?? Environment.all(in: path)
     environments[path] = found
-    return found
+    return !found.isEmpty
   }
 
   /// Counted machines have generated names, which are the same in every cluster.

@@ -60,7 +60,9 @@ struct InstallCommand {
     case "talosctl":
       let file = values("--file", "-f").first?.value ?? ""
       let nodes = values("--nodes", "-n")
-      if file.hasSubstring("control") { add(nodes, runsControlPlane: true) }
+      if file.hasSubstring("control") || RoleWords.mentions(RoleWords.controlPlane, in: file) {
+        add(nodes, runsControlPlane: true)
+      }
       if file.hasSubstring("worker") { add(nodes, runsControlPlane: false) }
     default:
       let zones = values("--control-plane-zones", "--master-zones")

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// The topic of a key in a description, which decides how the keys below it are taken.

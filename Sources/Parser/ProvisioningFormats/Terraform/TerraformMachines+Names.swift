@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
@@ -85,9 +86,9 @@ extension TerraformMachines {
     let roleWords =
       switch role {
       case .controlPlane:
-        words.isAboutKubernetes
-          ? ["controlplane", "controller"] + RoleWords.words(from: .role)
-          : RoleWords.words(from: .kubernetes)
+        // A plain `control` is more often the machine that runs the installer.
+        words.isAboutKubernetes && name != "control"
+          ? RoleWords.controlPlane : RoleWords.words(from: .kubernetes)
       case .etcd: ["etcd"]
       case .balancer: ["loadbalancer", "haproxy", "elb", "lb"]
       }

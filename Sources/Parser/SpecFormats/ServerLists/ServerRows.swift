@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FormatSupport
 internal import ProvisioningFormats
 internal import Syntax

@@ -1,34 +1,8 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Syntax
 
-/// The words that people use for the roles of machines, in keys, group names, tables and scripts.
-package enum RoleWords {
-  /// How much a word shows by itself that a machine is a Kubernetes control-plane node.
-  package enum Certainty: Comparable {
-    /// The word is also an ordinary noun, as in `access control` or `ingress controller`.
-    case ambiguous
-    /// The word is a role of machines, although other products may have it too.
-    case role
-    /// Only Kubernetes has such machines.
-    case kubernetes
-  }
-
-  /// The words for a control-plane node, in the singular and without separators.
-  private static let table: [(word: String, certainty: Certainty)] = [
-    ("controlplane", .kubernetes), ("controlnode", .kubernetes), ("master", .role), ("cp", .role),
-    ("controller", .ambiguous), ("control", .ambiguous), ("ctrl", .ambiguous),
-  ]
-
-  /// All words for a control-plane node.
-  package static let controlPlane = words(from: .ambiguous)
-  /// The words for a worker node.
-  package static let worker = ["worker", "agent", "minion", "compute"]
-
-  /// Returns the words for a control-plane node that are at least this certain.
-  package static func words(from certainty: Certainty) -> [String] {
-    table.filter { $0.certainty >= certainty }.map(\.word)
-  }
-
+/// Finds the words for roles in a text.
+extension RoleWords {
   /// Returns the signature of a text with one of these words, in any letter case and with any separator.
   package static func signature(from certainty: Certainty) -> Signature {
     let parts = words(from: certainty).map { $0.hasSuffix("plane") ? "plane" : $0 }
