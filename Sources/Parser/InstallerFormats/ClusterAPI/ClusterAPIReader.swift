@@ -284,8 +284,9 @@ struct ClusterAPIReader {
     let template = definition.flatMap(template)
     let reader = reader(of: template, entry.key.span, base: facts.nameOrDefault(cluster.node))
     let spec = template?.spec?["template"]?["spec"]
-    if template != nil {
+    if let definition, template != nil {
       reader.readSettings(spec, into: &part)
+      definition.unsetPatchedTimings(in: &part)
     } else {
       let scope = namespace.flatMap { $0.isNonEmptyScalar ? "\($0.text)/" : nil } ?? ""
       facts.addMissingFact(
@@ -337,6 +338,7 @@ struct ClusterAPIReader {
       if template.place.file != facts.file.id { part.includedFiles.append(template.place.file) }
       reader(of: template, template.place, base: template.rawName)
         .readSettings(template.spec?["template"]?["spec"], into: &part)
+      definition.unsetPatchedTimings(in: &part)
     }
     facts.moveMarksAndMissingFacts(to: &part)
     return part
