@@ -211,7 +211,10 @@ struct RenderedConfig {
       }
       fact.mayHaveMoreBackends =
         found.mayHaveMoreBackends || backends.count < list.value.count || unknownBlock != nil
-      fact.backends = Located(backends, list.span)
+      // A finding at a label that was not evaluated would be dropped, so it points at the address.
+      let lacksOnlyLabels = !fact.mayHaveMoreBackends && origin.isUncertain(list.span)
+      fact.backends = Located(
+        backends, (lacksOnlyLabels ? backends.first?.text.span : nil) ?? list.span)
     }
     if origin.uncertain.contains(where: { origin.text.string($0).hasSubstring("nopreempt") }) {
       for index in fact.vrrp.indices { fact.vrrp[index].hasNopreempt = false }
