@@ -73,7 +73,6 @@ struct ReviewOptions: ParsableArguments {
     let designs = try paths.map { path -> Design in
       var own = request
       own.options.paths = [path]
-      own.options.comparesDesigns = true
       let design = try Design(own, path: path)
       try Output.exitOnProblems(of: design.reading)
       guard !design.table.clusters.isEmpty else { throw Refusal("\(path) describes no cluster") }
@@ -89,7 +88,6 @@ struct ReviewOptions: ParsableArguments {
   /// Reads the spec of each generated design.
   func designs(_ generated: GeneratedDesigns, for request: InputRequest) throws -> [Design] {
     var request = request
-    request.options.comparesDesigns = true
     // The specs state their nodes, and there is no file for --verbose to list.
     request.options.controlPlanes = nil
     request.isVerbose = false

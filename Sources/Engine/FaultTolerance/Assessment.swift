@@ -58,6 +58,10 @@ package final class Assessment {
   /// Whether the rules report an error for an outage, before any is suppressed. If they do not, the
   /// evidence is too weak for the verdict too. Ask only about a cluster that is down.
   package private(set) lazy var isOutageProven = rules?.provesOutage(self) ?? true
+  /// Every doubt about the cluster. The mark, the requirements, the table and `diff` ask this list.
+  package private(set) lazy var doubts = findDoubts()
+  /// The part of `doubts` that can reach a finding. The rules ask this part, because the rest depends on them.
+  package private(set) lazy var doubtsInFiles = cluster.findDoubts()
   /// The grade that corresponds to the verdict.
   package private(set) lazy var standing = findStanding()
   /// The smallest change that meets the requirements, or else removes the single points of failure;

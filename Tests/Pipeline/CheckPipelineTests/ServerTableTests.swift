@@ -75,7 +75,7 @@ import Testing
 
   @Test func `a note does not disable a table, but replicas make its master a database`() throws {
     let noted = "NAME,ROLE,NOTES\na,master,a replica of b\nb,master,enclave\n"
-    #expect(Self.findings(try Self.read(noted)) == ["warning[etcd-two-members]"])
+    #expect(Self.findings(try Self.read(noted)) == ["error[etcd-two-members]"])
     #expect(try Self.read("name,role\na,master\nb,replica\n").clusters.isEmpty)
   }
 
@@ -122,7 +122,7 @@ import Testing
   @Test func `a load balancer that is down does not count`() throws {
     let rows = "a,master,up\nb,master,up\nc,master,up\np,lb,up\nq,lb,down\n"
     #expect(
-      Self.findings(try Self.read("name,role,state\n" + rows)) == ["warning[lb-single-instance]"])
+      Self.findings(try Self.read("name,role,state\n" + rows)) == ["error[lb-single-instance]"])
   }
 
   @Test func `check names the columns that may matter, and plan names every unused one`() throws {
@@ -144,7 +144,7 @@ import Testing
 
   @Test func `a listed load balancer is not counted beside its config`() throws {
     let table = "Name,Role\nm1,master\nm2,master\nm3,master\nfront,HAProxy\n"
-    #expect(Self.findings(try Self.read(table)) == ["warning[lb-single-instance]"])
+    #expect(Self.findings(try Self.read(table)) == ["error[lb-single-instance]"])
     let config =
       "listen api\n  bind *:6443\n  mode tcp\n"
       + (1...3).map { "  server m\($0) m\($0):6443\n" }.joined()

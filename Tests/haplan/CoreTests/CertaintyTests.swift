@@ -174,30 +174,41 @@ import Testing
 
   private static let twoMasters =
     "[masters]\nm1\nm2\n[workers]\nw1\n[all:vars]\nkubernetes_version=1.33\n"
+  private static let twoServers = twoMasters.replacing("masters", with: "k3s_servers")
   private static let defaultCount = [
     "main.tf":
       "variable \"control_plane_count\" {\n  default = 2\n}\nresource \"talos_machine_secrets\" \"this\" {}\n"
   ]
 
+  private static let overriddenCount = defaultCount.merging([
+    "terraform.tfvars.example": "control_plane_count = 3\n"
+  ]) { $1 }
+
   private static func declaring(_ files: [String: String], _ key: String) -> [String: String] {
-    let entry = "{name: shop, paths: [\(files.keys.joined())], \(key)}"
+    let entry = "{name: shop, paths: [\(files.keys.sorted()[0])], \(key)}"
     return files.merging([".haplan.yaml": "clusters: [\(entry)]\n"]) { $1 }
   }
 
   @Test(arguments: [
     Row(
-      "a group is guessed", ["hosts.ini": twoMasters.replacing("masters", with: "k3s_servers")],
+      "a group has a conventional name", ["hosts.ini": twoServers], exits: 1,
+      says: "error[etcd-two-members]"),
+    Row(
+      "a hybrid group may add a node", ["hosts.ini": "[hybrid]\nh1\n" + twoServers],
       exits: 0, says: "control-plane-group: k3s_servers}]` to .haplan.yaml"),
     Row(
       "the group is confirmed",
       declaring(["hosts.ini": twoMasters], "control-plane-group: masters"), exits: 1,
       says: "error[etcd-two-members]"),
-    Row("a count is a default", defaultCount, exits: 0, says: "rests on a guess: to confirm it"),
+    Row("a default has two nodes", defaultCount, exits: 1, says: "error[etcd-two-members]"),
     Row(
-      "the count is confirmed", declaring(defaultCount, "control-planes: found"), exits: 1,
+      "a sample overrides the default", overriddenCount, exits: 0,
+      says: "rests on a guess: to confirm it"),
+    Row(
+      "the count is confirmed", declaring(overriddenCount, "control-planes: found"), exits: 1,
       says: "error[etcd-two-members]"),
     Row(
-      "a guess breaks a requirement", defaultCount, flags: "--survive '1 machine'", exits: 1,
+      "a guess breaks a requirement", overriddenCount, flags: "--survive '1 machine'", exits: 1,
       says: "error[requirement-unmet]"),
     Row(
       "a level lets the fault pass", spec: "controlPlane: {count: 2}", flags: "--fail-on never",

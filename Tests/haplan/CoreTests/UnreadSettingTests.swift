@@ -201,9 +201,15 @@ import Testing
     Row(
       "the default",
       beside(
-        beside(kubeadm, "tune.sh", script), ".haplan.yaml",
+        beside(kubeadm, "tune.sh", script.replacing("90s", with: "$LEASE")), ".haplan.yaml",
         declaring("flags: {scheduler: {\(lease): 15s}}", paths: "hosts.ini, kubeadm.yaml")),
       flags: limit, exits: 0, says: "Failover up to 24 s"),
+    Row(
+      "a value that the script contradicts",
+      beside(
+        beside(kubeadm, "tune.sh", script), ".haplan.yaml",
+        declaring("flags: {scheduler: {\(lease): 15s}}", paths: "hosts.ini, kubeadm.yaml")),
+      flags: limit, exits: 1, says: "a file contradicts the lease in .haplan.yaml"),
     Row(
       "a database",
       beside(k3s, ".haplan.yaml", declaring("datastore: postgres", paths: "hosts.ini")),
@@ -295,7 +301,7 @@ import Testing
       says: "etcd and the API servers survive"),
     Row("KubeKey 4", ["inventory.yaml": kubeKey], flags: "--failover 40s", exits: 1, says: "48 s"),
     Row("an unknown role", terraform("hybrid"), exits: 0, says: "whose role is `hybrid`"),
-    Row("a known role", terraform("worker"), exits: 0, says: "each of the 2 control-plane nodes"),
+    Row("a known role", terraform("worker"), exits: 1, says: "each of the 2 control-plane nodes"),
     Row(
       "etcd on a later host",
       beside(kubespray, "host_vars/m3.yml", "etcd_election_timeout: 1000\n"),

@@ -140,6 +140,28 @@ import Testing
     #expect(Set(names) == Set((owners + serializers).map { "\($0).swift" }))
   }
 
+  /// A second selection from these fields would let one command doubt what another one trusts.
+  @Test
+  func `the mark, the requirements, the caps, the table and diff ask only the list of doubts`() {
+    let names = """
+      VerdictLevel Summary RequirementOutcome RequirementEvidence SeverityCap RuleEngine ReviewCaveats
+      """.split(whereSeparator: \.isWhitespace)
+    let rawField =
+      #/
+      stated\.(rivals|countSource|unreadSettings|unreadKeys|isStarter|isIllustrative|raisedDoubts|guesses)\b
+      | \.(unevaluated|backendDoubts|hasUnknownVRRPPriority|hasDisprovedBalancers|doubtfulHolder|mayStrandVIP)\b
+      /#
+    let readers = Sources.all.filter { file in
+      file.target == "ChangeGate" || names.contains { file.path.hasSuffix("/\($0).swift") }
+    }
+
+    #expect(readers.count { $0.target != "ChangeGate" } == names.count)
+    for file in readers {
+      let uses = file.lines.filter { !Self.isComment($0) && $0.contains(rawField) }
+      #expect(uses == [], "\(file.path)")
+    }
+  }
+
   /// Whether two hosts are one machine depends on their domains, so other code asks a `HostTable`.
   @Test func `only the host lookups compare hosts`() {
     let lookups = """

@@ -139,12 +139,10 @@ extension FailoverModel {
     return leaseChoice(within: limit)
   }
 
-  /// Returns the guess without which a limit in nanoseconds is not met, if there is one.
-  func gap(toMeet limit: Int64) -> EvidenceGap? {
+  /// Returns whether a limit in nanoseconds is missed if the guesses are wrong.
+  func mayExceed(_ limit: Int64) -> Bool {
     let model = worstCase
-    guard Component.electing.contains(where: { model.exceeds(limit, by: $0) }) else { return nil }
-
-    return guesses.firstResult { EvidenceGap($0, in: cluster) }
+    return Component.electing.contains { model.exceeds(limit, by: $0) }
   }
 
   /// Returns whether the known timings of a component miss a limit in nanoseconds.

@@ -1,5 +1,5 @@
 package import ClusterModel
-internal import Syntax
+package import Syntax
 
 /// The assumptions that the assessment adds to those of the readers.
 extension Cluster {
@@ -15,6 +15,11 @@ extension Cluster {
     case .seen: .nodesFound(count)
     case .assumed: isDeclared ? nil : .nodeCount(count, isProvisioned: stated.countSource != nil)
     }
+  }
+
+  /// Returns the text that a reader made an assumption about.
+  package func location(of assumption: Assumption) -> Span? {
+    stated.guesses.first { $0.value == assumption }?.span
   }
 
   /// The number of etcd members, if no file states it and it does not follow from that of the nodes.
@@ -109,13 +114,4 @@ extension Assessment {
     return cluster.installerDefaults == nil ? .upstreamTimings : nil
   }
 
-  /// Every assumption on which the result of a requirement may rest.
-  var premises: [Assumption] {
-    var premises: [Assumption] = []
-    if let nodeCount = cluster.assumedNodeCount { premises.append(nodeCount) }
-    if let memberCount = cluster.assumedMemberCount { premises.append(memberCount) }
-    premises += failoverAssumptions
-    if let assumedSharedAddress { premises.append(assumedSharedAddress) }
-    return premises + cluster.stated.guesses.map(\.value) + cluster.datastoreAssumptions
-  }
 }

@@ -25,43 +25,6 @@ package struct RequirementOutcome: Sendable {
     case unread(key: String)
   }
 
-  /// The reason why a result that haplan could compute still proves nothing.
-  package enum Doubt: Sendable {
-    /// The cluster falls short of the requirement, but it may not exist.
-    case illustrativeCluster
-    /// The failures can take down all of these load balancers, and there may be others.
-    case tooFewBalancersFound(count: Int)
-    /// No input shows what serves this endpoint. Without one, no input shows how clients connect.
-    case unknownClientAccess(endpoint: String?)
-    /// The result depends on these nodes, which only a load balancer lists.
-    case guessedNodes([String])
-    /// The result depends on a guess or a missing fact.
-    case gap(EvidenceGap)
-    /// The result depends on these values, which a fix made up.
-    case madeUpValues([Located<MadeUpValue>])
-
-    /// The reason as a clause.
-    package var reason: String {
-      switch self {
-      case .illustrativeCluster:
-        "the cluster falls short of it, but only notes or examples describe that cluster"
-      case .tooFewBalancersFound(1):
-        "it needs more than the 1 load balancer that was found"
-      case .tooFewBalancersFound(let count):
-        "it needs more than the \(count) load balancers that were found"
-      case .unknownClientAccess(let endpoint?):
-        "no load balancer or VIP is known to serve \(endpoint)"
-      case .unknownClientAccess(nil):
-        "the input does not show how clients reach the API servers"
-      case .guessedNodes(let names):
-        "it depends on \(Words.few(names)), which only a load balancer lists"
-      case .gap(let gap): gap.reason
-      case .madeUpValues(let values):
-        "it depends on \(values.count == 1 ? "a value" : "values") that a fix made up"
-      }
-    }
-  }
-
   /// The part of the path from clients to etcd for which a requirement is met, if that is not all of it.
   package enum Scope: Sendable, CaseIterable {
     /// A spec or description mentions neither an endpoint nor a load balancer.
@@ -126,9 +89,10 @@ extension Assessment {
   /// Computes the value that `requirements` caches, in the order of the spec.
   func findRequirements() -> [RequirementOutcome] {
     // A requirement that could not be parsed is listed as not proven, so that a typo cannot pass.
-    let unread = cluster.stated.unreadKeys.filter { $0.concern?.isRequirement == true }.map(\.name)
-    return evaluateRequirements()
-      + unread.map { .init(kind: .unread(key: $0.value), status: .notProven, span: $0.span) }
+    evaluateRequirements()
+      + cluster.stated.unreadRequirements.map {
+        .init(kind: .unread(key: $0.value), status: .notProven, span: $0.span)
+      }
   }
 
   /// Returns whether a requirement to survive these failures would be met.
@@ -156,10 +120,10 @@ extension Assessment {
     }
 
     // A cluster from notes or examples may not exist, so it cannot fail a requirement from another file.
-    guard cluster.stated.isIllustrative else { return outcomes }
+    guard let doubt = doubts.first(reaching: .unmetPolicy) else { return outcomes }
     return outcomes.map { outcome in
       let failsPolicy = outcome.status == .notMet && !cluster.files.contains(outcome.span.file)
-      return failsPolicy ? outcome.unproven(because: .illustrativeCluster) : outcome
+      return failsPolicy ? outcome.unproven(because: doubt) : outcome
     }
   }
 
@@ -176,12 +140,12 @@ extension Assessment {
   ) -> RequirementOutcome {
     var survival = survivesInAnyPlacement(failures, service: service)
     if survival.status == .notMet,
-      let gap = guessBehindFailure(where: {
+      let doubt = guessBehindFailure(where: {
         $0.survivesInAnyPlacement(failures, service: service).status == .notMet
       })
     {
       return RequirementOutcome(kind: kind(survival), status: .notMet, span: span)
-        .unproven(because: .gap(gap))
+        .unproven(because: doubt)
     }
 
     // If the list of load balancers may be incomplete, `survives` assumes that clients get through.
@@ -210,11 +174,11 @@ extension Assessment {
   private func outcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
     let outcome = modeledOutcome(ofUnavailability: limit)
     if outcome.status == .notMet,
-      let gap = guessBehindFailure(where: {
+      let doubt = guessBehindFailure(where: {
         $0.modeledOutcome(ofUnavailability: limit).status == .notMet
       })
     {
-      return outcome.unproven(because: .gap(gap))
+      return outcome.unproven(because: doubt)
     }
     return limitingToEvidence(outcome, of: .apiWrite, failures: nil)
   }
@@ -268,21 +232,23 @@ extension Assessment {
     let reasonsForSlowness = outcome.slowComponents.map(assumedDefaultTimings)
     if case .timingsNotPatched(let directory)?? = reasonsForSlowness.first,
       !reasonsForSlowness.contains(nil),
-      let gap = EvidenceGap(.timingsNotPatched(directory: directory), in: cluster)
+      let doubt = doubts.first(where: {
+        $0.kind == .assumption(.timingsNotPatched(directory: directory))
+      })
     {
-      return outcome.unproven(because: .gap(gap))
+      return outcome.unproven(because: doubt)
     }
-    guard outcome.status == .met else { return outcome }
+    guard outcome.status == .met else {
+      // A misspelled key leaves its timing unknown, and only its correction helps.
+      let key = doubts.first {
+        if case .unreadKey = $0.kind { $0.reach.contains(.takeover) } else { false }
+      }
+      return outcome.status == .notProven ? key.map(outcome.unproven) ?? outcome : outcome
+    }
 
     // The times prove nothing if some are assumed, or if a component may not start at all.
-    if let gap = evidenceGaps.first(where: { $0.reach == .takeover }) {
-      return outcome.unproven(because: .gap(gap))
-    }
-    if let gap = model.gap(toMeet: limit.value) { return outcome.unproven(because: .gap(gap)) }
-    if let startupDoubt = cluster.stated.doubts.first(where: { $0.effect == .outage }) {
-      return outcome.unproven(because: .gap(EvidenceGap(startupDoubt)))
-    }
-    return outcome
+    let doubt = doubts.first(reaching: .takeover) ?? doubt(aboutSlowerTakeoverThan: limit.value)
+    return doubt.map(outcome.unproven) ?? outcome
   }
 }
 

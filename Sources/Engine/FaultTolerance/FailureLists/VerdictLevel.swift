@@ -26,16 +26,16 @@ extension Assessment {
     // A partial view of the cluster proves nothing.
     guard cluster.isControlPlaneComplete else { return .open }
 
-    let machines = tolerance(against: .machine)
-    if machines.hasSinglePointOfFailure || cluster.levels.contains(where: hasFatalDomain) {
-      return .fatal
-    }
+    let hasSinglePoint = tolerance(against: .machine).hasSinglePointOfFailure
+    if hasSinglePoint || cluster.levels.contains(where: hasFatalDomain) { return .fatal }
 
-    let isProven =
-      !isDomainToleranceOpen && machines.proven != nil && !cluster.hasMissingFact(on: .repeatedFlag)
-      && unplacedDependencies.isEmpty && cluster.unevaluated.isEmpty
-      && cluster.backendDoubts.isEmpty && !cluster.hasUnknownVRRPPriority
-    return isProven ? .sound : .open
+    return hasProvenTolerance && doubts.first(reaching: .headline) == nil ? .sound : .open
+  }
+
+  /// Whether the model has figures for machines, and for the failure domains that matter.
+  package var hasProvenTolerance: Bool {
+    cluster.isControlPlaneComplete && tolerance(against: .machine).proven != nil
+      && !isDomainToleranceOpen
   }
 
   /// Whether the control plane's status is unknown, but a machine or a failure domain is certain to be a
@@ -68,14 +68,6 @@ extension Assessment {
 
     let isTrivial = level != cluster.mainLevel && row.total <= 1
     return !isTrivial && !acceptsSingleDomain(at: level)
-  }
-
-  /// The external dependencies whose machines and failure domains are unknown. Any failure may take
-  /// them down.
-  package var unplacedDependencies: [Dependency] {
-    cluster.dependencies.filter {
-      $0.kind == .external && $0.replicas.isEmpty && !$0.dependents.isEmpty
-    }
   }
 
   /// Returns whether the cluster is in one failure domain of this type by design, and is a lab or

@@ -1,5 +1,5 @@
 package import ClusterModel
-package import FaultTolerance
+internal import FaultTolerance
 package import Syntax
 
 /// A violation with its rule, severity and text edits resolved, ready to be reported.
@@ -26,8 +26,10 @@ package struct Finding: Sendable {
   package let causes: [Span]
   /// The grade that gave the severity; `nil` if the finding is not from a rule's violation.
   var grade: Grade?
-  /// The weak evidence without which the finding would be an error.
+  /// The limits on the severity.
   package var caps: [SeverityCap] = []
+  /// Whether the finding would be an error if haplan were sure of it.
+  package var isGuess = false
   /// The subject and the extent of the fault.
   package var risk = Risk()
   /// The components whose timings are at fault. `diff` lets their repair be as slow as haplan's own fix.

@@ -127,9 +127,6 @@ package final class ClusterView {
   /// The verified changes that remove the cluster's fault, if findings get advice.
   var advice: Advice? { offersAdvice ? assessment.advice : nil }
 
-  /// The files that no cluster is known to run from. See `SeverityCap.weakSource`.
-  package var examples: Set<FileID> = []
-
   /// Runs a rule, and keeps its violations for the rules that depend on it.
   func run(_ rule: any Rule.Type) -> [Violation] {
     let violations = rule.mergedViolations(in: self)

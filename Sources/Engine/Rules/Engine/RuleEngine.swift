@@ -48,8 +48,8 @@ package enum RuleEngine {
     let about: RuleMetadata
     let severity: Severity
     let violation: Violation
-    /// The caps that keep the violation from being an error.
     let caps: [SeverityCap]
+    let isGuess: Bool
 
     var key: Key { Key(rule: about.name, span: violation.span, message: violation.message) }
   }
@@ -88,8 +88,9 @@ package enum RuleEngine {
     let profileSeverity = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
 
     // A cap limits the severity: a finding about a default value, for example, is at most a note.
-    let caps = SeverityCap.allCases.filter { $0.applies(to: violation, of: about, in: view) }
-    let defaultSeverity = profileSeverity.map { limiting($0, by: caps) }
+    let caps = SeverityCap.all(on: violation, of: about, in: view)
+    let graded = profileSeverity.map { violation.isUnconfirmed ? min($0, .warning) : $0 }
+    let defaultSeverity = graded.map { limiting($0, by: caps) }
 
     // The user's setting replaces the default, but some caps apply to that setting too.
     guard let configured = loudness(about, violation.span.file, defaultSeverity) else { return nil }
@@ -97,9 +98,9 @@ package enum RuleEngine {
 
     var violation = violation
     violation.message += caps.map(\.suffix).joined()
-    let isLowered = profileSeverity == .error && severity < .error
+    let isGuess = profileSeverity == .error && defaultSeverity != .error && severity < .error
     return Entry(
-      about: about, severity: severity, violation: violation, caps: isLowered ? caps : [])
+      about: about, severity: severity, violation: violation, caps: caps, isGuess: isGuess)
   }
 
   private static func limiting(_ severity: Severity, by caps: [SeverityCap]) -> Severity {
@@ -217,7 +218,7 @@ package enum RuleEngine {
       "\(entry.about.name) lacks a fixRisk")
     finding.risk = violation.risk
     finding.grade = violation.grade ?? entry.about.grades.first
-    finding.caps = entry.caps
+    (finding.caps, finding.isGuess) = (entry.caps, entry.isGuess)
     finding.timedComponents = timedComponents(of: violation, in: cluster)
     finding.concernsTopology = violation.concernsTopology
     finding.need = violation.need

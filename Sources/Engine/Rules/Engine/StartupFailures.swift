@@ -1,31 +1,45 @@
 package import ClusterModel
 package import Syntax
 
-/// Finds the components that fail to start. This runs before the fault tolerance analysis, which
-/// treats them as down.
+/// Finds the components that fail to start, and the findings that cast doubt on the verdict. This runs before
+/// the fault tolerance analysis, so that every command gets the same result.
 package enum StartupFailures {
-  /// The rules that can detect a startup failure.
-  package static let rules = Catalog.rules.filter { $0.about.stopsComponent }
+  /// The result for one cluster.
+  package struct Outcome {
+    /// The invocations that reject their config.
+    package var refused: [Invocation]
+    package var doubts: [Doubt] = []
+    /// The rules that found nothing, and need not run again.
+    package var silentRules: [any Rule.Type] = []
+  }
 
-  /// Returns the invocations that fail to start, and the rules that found nothing and need not run
-  /// again. Suppressed findings are treated as false positives, because a patched component may
+  /// The rules that can detect a startup failure, and the others that can raise a doubt.
+  package static let rules: [any Rule.Type] =
+    Catalog.rules.filter { $0.about.stopsComponent } + [
+      ConflictingFacts.self, DescriptionKeyUnread.self, DuplicateHostIdentity.self,
+      FailureDomainLookalike.self,
+    ]
+
+  /// Runs the rules. Suppressed findings are treated as false positives, because a patched component may
   /// accept other flags.
-  package static func check(
-    _ view: ClusterView, isAccepted: (RuleMetadata, Risk, Span) -> Bool
-  ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
-    if view.cluster.flagSets.isEmpty { return ([], []) }
-    var refused = view.cluster.invocations.filter(\.isRefused)
-    var silent = rules
+  package static func check(_ view: ClusterView, isAccepted: (RuleMetadata, Risk, Span) -> Bool)
+    -> Outcome
+  {
+    var outcome = Outcome(refused: view.cluster.invocations.filter(\.isRefused))
     for rule in rules {
       let violations = rule.mergedViolations(in: view)
-      if !violations.isEmpty { silent.removeAll { $0 == rule } }
+      if violations.isEmpty { outcome.silentRules.append(rule) }
+
       for violation in violations.locatedInTemplates(view.files)
-      where !violation.failingInvocations.isEmpty {
+      where !violation.failingInvocations.isEmpty || violation.doubt != nil {
         guard !isAccepted(rule.about, violation.risk, violation.span) else { continue }
-        refused += violation.failingInvocations.filter { new in !refused.contains { $0 === new } }
+        if let doubt = violation.doubt { outcome.doubts.append(doubt) }
+        outcome.refused += violation.failingInvocations.filter { new in
+          !outcome.refused.contains { $0 === new }
+        }
       }
     }
-    return (refused, silent)
+    return outcome
   }
 }
 

@@ -31,7 +31,6 @@ extension [Violation] {
         ((definition.map { [.init("the value is set here", at: $0)] } ?? []) + related)
         .filter { $0.span != violation.span }.uniqued(by: \.span)
       violation.causes = found.causes.map(files.source).uniqued
-      violation.isFromVariable = definition != nil
       return violation
     }
     return located.map { first in

@@ -28,18 +28,17 @@ package struct Violation: Sendable {
   package var related: [Related] = []
   /// The lines that cause the problem, if there are others than `span`. CI annotates them.
   var causes: [Span] = []
-  /// Whether haplan lacks the facts to be sure, which limits the violation to a warning.
+  /// Whether the rule only suspects the fault, which grades it as a warning at most.
   var isUnconfirmed = false
   /// Whether the fault is a name or a value that no known release has, and that a newer one may add.
   var isUnknownName = false
   /// Whether that name is almost a known one, or another component's flag. Releases hardly ever add those.
   var isTypo = false
   /// The way in which the cluster may be weaker than its model, if the violation suggests that.
-  var doubt: FindingDoubt?
+  var doubt: Doubt?
   /// The kind of fact that would resolve the violation. The help is then the step that provides it.
   var need: Need?
-  /// Whether the value at fault is that of an Ansible variable in a template.
-  var isFromVariable = false
+
   /// Additional details, such as a calculation or the visible symptoms.
   package var notes: [String] = []
   /// An imperative that says how to fix the problem.

@@ -17,7 +17,7 @@ extension EtcdCluster {
 
   /// A phrase that follows a member count if the count was inferred from etcd endpoints, else empty.
   var countSourcePhrase: String {
-    guard case .namedByEndpoints = membership else { return "" }
+    guard isListedByEndpoints else { return "" }
     return " listed in --etcd-servers\(name == nil ? "" : "-overrides")"
   }
 
@@ -68,7 +68,7 @@ extension ClusterView {
   }
 
   private func isCountedFromOneList(_ etcd: EtcdCluster) -> Bool {
-    guard case .namedByEndpoints = etcd.membership, etcd === cluster.etcd else { return false }
+    guard etcd.isListedByEndpoints, etcd === cluster.etcd else { return false }
     return serversWithStatedLists.contains { server in
       voters(listedBy: server).count == etcd.voters.count && !server.servers.hasUnresolvedHost
     }

@@ -48,8 +48,9 @@ extension Violation {
     violation.isUnconfirmed = true
     violation.failingInvocations = []
     if isUnknownName, let component = failingInvocations.first?.component {
-      violation.doubt = FindingDoubt(
-        .outage, reason: "\(component.program) may not start with an unknown setting",
+      violation.doubt = Doubt(
+        reaching: [.topology, .takeover],
+        "\(component.program) may not start with an unknown setting",
         step: "correct the setting, or suppress its warning if \(release) accepts it", at: span)
     }
     violation.message = message.replacing("will not start", with: "may not start")

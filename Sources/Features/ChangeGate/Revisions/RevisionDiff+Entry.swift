@@ -207,15 +207,20 @@ extension RevisionDiff {
 
   /// Returns a fact for each unread key that could change the verdict, and whose value has changed.
   private static func unreadChanges(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
-    let old = before.stated.unreadKeys.filter { $0.concern != nil }
-    return after.stated.unreadKeys.compactMap { name, concern in
-      guard let to = concern?.value,
-        let from = old.first(where: { $0.name.value == name.value })?.concern?.value, from != to
-      else { return nil }
+    func keys(of cluster: Cluster) -> [(name: String, value: String)] {
+      Assessment(cluster).doubtsInFiles.compactMap {
+        if case .unreadKey(let name, let value) = $0.kind { (name, value) } else { nil }
+      }
+    }
+
+    let old = keys(of: before)
+    return keys(of: after).compactMap { name, to in
+      guard let from = old.first(where: { $0.name == name })?.value, from != to else { return nil }
+
       // Anything but a short number or duration may be a secret.
       let isShown = [from, to].allSatisfy { $0.count < 6 && $0.first?.isNumber == true }
       return .init(
-        .unreadKey, subject: "`\(name.value)` (not read)",
+        .unreadKey, subject: "`\(name)` (not read)",
         before: .init(isShown ? from : "old value"),
         after: .init(isShown ? to : "new value"), direction: .changed)
     }

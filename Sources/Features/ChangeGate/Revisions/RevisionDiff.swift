@@ -104,7 +104,7 @@ package struct RevisionDiff {
       }
 
       let isPartlyRead = sides.contains {
-        !$0.unevaluated.isEmpty || !$0.isControlPlaneComplete || $0.stated.declaration != nil
+        !$0.unevaluatedFacts.isEmpty || !$0.isControlPlaneComplete || $0.stated.declaration != nil
       }
       entry.isCounted = !(entry.isUnchanged && isPartlyRead && !uncompared.paths.isEmpty)
       return entry

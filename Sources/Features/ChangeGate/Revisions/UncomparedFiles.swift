@@ -1,6 +1,7 @@
 internal import CheckPipeline
 internal import ClusterAssembly
 internal import ClusterModel
+internal import FaultTolerance
 internal import FormatSupport
 internal import Syntax
 
@@ -26,6 +27,15 @@ struct UncomparedFiles {
       ".tf", ".tfvars", ".tfvars.json", ".tpl", ".tftpl", ".j2", ".sh", ".bash", ".env",
       "Vagrantfile",
     ].contains(where: path.hasSuffix)
+  }
+}
+
+extension Cluster {
+  /// The doubts about parts of the input that only another tool can evaluate.
+  var unevaluatedFacts: [Doubt] {
+    Assessment(self).doubtsInFiles.filter {
+      if case .missingFact(let fact) = $0.kind { fact.evaluation != nil } else { false }
+    }
   }
 }
 
@@ -97,7 +107,7 @@ extension RevisionDiff.Side {
 
   /// Returns the paths of the files that may give facts which a cluster lacks, or which `.haplan.yaml` stands in for.
   func unevaluatedPaths(of cluster: Cluster) -> [String] {
-    let places = cluster.unevaluated.compactMap { reading.file($0.span.file)?.path }
+    let places = cluster.unevaluatedFacts.compactMap { reading.file($0.span.file)?.path }
     // Any file next to an overlay may be one of its patches.
     let patches = cluster.hasMissingFact(on: .overlay) ? paths(beside: places) : []
 
@@ -132,7 +142,7 @@ extension RevisionDiff.Side {
       for group in cluster.stated.uncheckedGroups {
         add(group.name.value, hosts: group.hosts, at: group.name.span)
       }
-      for rival in cluster.stated.rivals {
+      for rival in Assessment(cluster).doubtsInFiles.compactMap(\.rival) {
         if case .group(let name, let hosts) = rival.source {
           add(name, hosts: hosts, at: rival.span)
         }

@@ -1,6 +1,7 @@
 internal import CheckPipeline
 internal import ClusterAssembly
 internal import ClusterModel
+internal import FaultTolerance
 internal import FormatSupport
 internal import Syntax
 
@@ -28,6 +29,9 @@ struct UnevaluatedLines {
   private let usedFiles: Set<FileID>
   /// The places at which Terraform defines a number of control-plane machines that is compared.
   private let comparedCounts: [Span]
+  /// The deciding settings whose values are unknown, and the variables that their lines refer to.
+  private let unknownSettings: [Span]
+  private let variables: Set<Substring>
 
   init(of side: RevisionDiff.Side, uncompared: UncomparedFiles, comparesCounts: Bool) {
     self.side = side
@@ -41,6 +45,33 @@ struct UnevaluatedLines {
       hasCount && $0.disposition.rule == .terraformCount
     }
     comparedCounts = provisioners.flatMap(\.documents).compactMap(\.part.nodesStatedAt)
+
+    let doubts = side.reading.models.flatMap { Assessment($0).doubtsInFiles }
+    unknownSettings = doubts.compactMap {
+      if case .unknownSetting = $0.kind { $0.span } else { nil }
+    }
+    variables = Set(unknownSettings.flatMap { Self.variables(at: $0, in: side.reading) })
+  }
+
+  /// Returns the last name of each reference from a place to the end of its line, such as `lease` in `${var.lease}`.
+  private static func variables(at span: Span, in reading: Reading) -> [Substring] {
+    guard let rest = reading.file(span.file)?.bytes.dropFirst(Int(span.start)) else { return [] }
+    let line = String(decoding: rest.prefix { !$0.isLineBreak }, as: UTF8.self)
+    return line.matches(of: /(?:\$[{(]?|\{\{-? *|\b(?=var\.|local\.))[\w.]*?(\w+)(?![\w.])/).map(
+      \.1)
+  }
+
+  /// Returns the lines that give one of `variables` its value.
+  private func definitions(in file: SourceFile) -> [Int] {
+    guard !variables.isEmpty, !PathName.isPage(file.path) else { return [] }
+    return file.lines.map(file.text).enumerated().compactMap { line, text in
+      if let block = text.prefixMatch(of: /variable "(\w+)"/), variables.contains(block.1) {
+        return Self.lineOfCount(inBlockAt: line, of: file) ?? line
+      }
+      let name = text.prefixMatch(
+        of: /\s*(?:export |readonly |Environment=)?"?(\w+)"?\s*[:?]?[:=]/)?.1
+      return name.map(variables.contains) == true ? line : nil
+    }
   }
 
   /// Returns the file at a relative path, or `nil` if the side has none.
@@ -54,14 +85,15 @@ struct UnevaluatedLines {
     }
 
     let models = side.reading.models
-    let unread = models.flatMap(\.stated.unreadSettings).map(\.span).filter { $0.file == file.id }
-    let settings = unread + mentions(in: file, isListed: isListed)
+    let settings =
+      unknownSettings.filter { $0.file == file.id } + mentions(in: file, isListed: isListed)
     let nodes = lines(of: models.flatMap(\.controlPlaneNodes).filter { !$0.isUnnamed }.map(\.span))
     let counts = lines(of: comparedCounts).flatMap {
       [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
     }
     return File(
-      source: file, settingNames: settings, settings: lines(of: settings),
+      source: file, settingNames: settings,
+      settings: lines(of: settings).union(definitions(in: file)),
       topology: isListed || mayCreateMachines(file)
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
       compared: nodes.union(counts))

@@ -101,11 +101,9 @@ extension Assumption {
     case .existingBalancer: "the load balancer exists already, and stays up"
     case .groupIsDomain(let group, let level):
       "each group such as `\(group)` is a \(DomainType(level).noun)"
-    case .variableIsDomain(let name, let level):
-      "the Ansible variable `\(name)` is each host's \(DomainType(level).noun)"
     case .taskRuns(let program):
       "the Ansible task for \(program) runs (its `when` was not evaluated)"
-    case .installedOnGroups(let groups, _):
+    case .installedOnGroups(let groups):
       "the control plane is \(Words.noun("group", for: groups.count)) \(Words.listed(groups)), "
         + "where the playbooks install it"
     case .oneInventory(let files):

@@ -116,11 +116,11 @@ public enum Assumption: Hashable, Sendable {
   case existingBalancer
   /// Ansible groups like this one are failure domains.
   case groupIsDomain(String, level: String)
-  case variableIsDomain(String, level: String)
+
   /// The Ansible task that installs this program runs.
   case taskRuns(program: String)
-  /// The playbooks install the control plane on these groups, which may not be named like one.
-  case installedOnGroups([String], areNamed: Bool)
+  /// The playbooks install the control plane on these groups, although their names suggest otherwise.
+  case installedOnGroups([String])
   /// The hosts in these files are one cluster, because ansible.cfg names their directory.
   case oneInventory(files: [String])
   /// This Terraform variable switches the load balancer off.

@@ -15,6 +15,8 @@ public struct Conflict: Sendable, Hashable {
   public var awaitsRestart = false
   /// Whether `first` is declared in `.haplan.yaml`, and overrides the `second` of a file.
   public var isDeclared = false
+  /// The requirements that depend on which value is right, if either is from `.haplan.yaml`.
+  public var reach: Doubt.Reach?
   /// Set if kubeadm passes both values to one component.
   public var repetition: Repetition?
 

@@ -14,9 +14,8 @@ public struct CountSource: Sendable, Hashable {
 
   /// A reason why the count may be wrong. The raw value is its phrase in the `Source` line.
   public enum Caveat: String, Sendable {
-    case name = "guessed from its name"
-    case nameOrDescription = "guessed from its name or description"
     case defaultValue = "a variable's default"
+    case overridden = "which a sample overrides"
     case example = "an example file"
     case page = "a documentation page"
     case notes = "notes or a CI job"
@@ -26,21 +25,16 @@ public struct CountSource: Sendable, Hashable {
   /// `nil` for a whole file.
   public var subject: Subject?
   public var span: Span
-  /// Empty if playbooks confirm an inventory's groups, which Ansible's command line can still override.
+  /// Empty if a conventional name gives the count.
   public var caveats: [Caveat]
   /// The path and line of `span`. They are set when the cluster is built.
   public var path = ""
   public var line = 0
 
-  public init(_ subject: Subject?, at span: Span, caveats: [Caveat]) {
+  public init(_ subject: Subject?, at span: Span, caveats: [Caveat] = []) {
     self.subject = subject
     self.span = span
     self.caveats = caveats
-  }
-
-  /// Creates the source of a count that was guessed from the name of a group or a variable.
-  public static func name(_ subject: Subject, at span: Span) -> CountSource {
-    CountSource(subject, at: span, caveats: [.name])
   }
 
   /// The inventory groups that give the count, if any do.
@@ -48,7 +42,7 @@ public struct CountSource: Sendable, Hashable {
     if case .inventoryGroups(let names) = subject { names } else { nil }
   }
 
-  /// The source as one phrase: "group masters, hosts.ini:4 (guessed from its name)".
+  /// The source as one phrase: "group masters, hosts.ini:4 (an example file)".
   public var text: String {
     let construct: String? =
       switch subject {

@@ -63,11 +63,13 @@ public struct UnreadSetting: Sendable, Hashable {
   /// The file and the line, as `path:line`.
   public let place: String
 
-  public init(_ setting: DecidingSetting, of component: Component, at span: Span, place: String) {
+  public init(
+    _ setting: DecidingSetting, of component: Component, at span: Span, in file: SourceFile
+  ) {
     self.setting = setting
     self.component = component
     self.span = span
-    self.place = place
+    place = "\(Visible.text(file.path)):\(LineMap(file.bytes).position(of: Int(span.start)).line)"
   }
 
   /// The program that has the setting, in the possessive.

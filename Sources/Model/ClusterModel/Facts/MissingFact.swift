@@ -41,6 +41,10 @@ public struct MissingFact: Sendable, Hashable {
     case vipRelease = "vip-release"
     /// The value of a deciding setting, which a file sets in a form that haplan does not read.
     case unreadSetting = "unread-setting"
+    /// Whether the hosts of a group such as `hybrid` are control-plane nodes too.
+    case hybridRole = "hybrid-role"
+    /// The variables in an encrypted file.
+    case encryptedVariables = "encrypted-variables"
   }
 
   /// The way to let another tool evaluate its own input.

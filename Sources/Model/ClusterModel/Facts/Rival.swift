@@ -19,4 +19,13 @@ public struct Rival: Hashable, Sendable {
     self.nodeCount = nodeCount
     self.span = span
   }
+
+  /// The rival and its size, such as `group masters_ha (3 nodes)`.
+  public var text: String {
+    let size = Words.counted(nodeCount, "node")
+    return switch source {
+    case .group(let name, _): "group \(Visible.text(name)) (\(size))"
+    case .file(let path, _, _): "the one in \(Visible.text(path)) (\(size))"
+    }
+  }
 }

@@ -48,8 +48,7 @@ public struct StatedFacts: Sendable {
   public var machineDocuments: [MachineDocument] = []
   /// The file of a hand-maintained table of machines, if the input has one.
   public var serverTable: FileID?
-  /// Whether a table or an inventory does not say where etcd runs, so that it is guessed to be stacked.
-  public var assumesStackedEtcd = false
+
   /// Whether a spec or a description says that etcd is external.
   public var specStatesExternalEtcd = false
   /// The assumption to state if no other file says where etcd runs either. Only fragments set this.
@@ -99,8 +98,8 @@ public struct StatedFacts: Sendable {
   public var nodeLabels: [String: [String: String]] = [:]
   /// The guesses that the verdict rests on.
   public var guesses: [Located<Assumption>] = []
-  /// The unsuppressed findings that may invalidate the verdict. Only clusters with requirements set this.
-  public var doubts: [FindingDoubt] = []
+  /// The doubts that the scan and the unsuppressed findings raise. `Assessment.doubts` has them all.
+  public var raisedDoubts: [Doubt] = []
   /// The existing server that the machine joined. In a cluster, that of any machine.
   @Boxed public var joined: Located<String>?
   /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server
@@ -191,6 +190,11 @@ public struct StatedFacts: Sendable {
       return (Located(mark.text, mark.span), concern)
     }
     return all.filter { $0.concern != nil } + all.filter { $0.concern == nil }
+  }
+
+  /// The keys that state a requirement in a form that haplan cannot read.
+  public var unreadRequirements: [Located<String>] {
+    unreadKeys.filter { $0.concern?.isRequirement == true }.map(\.name)
   }
 
   /// Whether all kubelets connect to the same single machine.

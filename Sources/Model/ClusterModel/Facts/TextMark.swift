@@ -84,7 +84,11 @@ public struct TextMark: Sendable, Hashable {
     /// Whether the key states a requirement, which is then unproven.
     public var isRequirement = false
 
-    public init(hint: Hint?, isAboutMachines: Bool) {
+    /// The requirements that the key could change.
+    public let reach: [Doubt.Reach]
+
+    public init(hint: Hint?, isAboutMachines: Bool, reach: [Doubt.Reach] = [.topology, .takeover]) {
+      self.reach = reach
       self.hint = hint
       self.isAboutMachines = isAboutMachines
     }

@@ -100,7 +100,7 @@ extension Cluster {
   /// Whether the installer sets up this cluster's etcd, so that its defaults and its config apply to that.
   public var installerRunsEtcd: Bool {
     guard etcd.topology?.value == .external else { return true }
-    if case .namedByEndpoints = etcd.membership { return false }
+    if etcd.isListedByEndpoints { return false }
     return manager.etcdHosts == .any
   }
 

@@ -21,6 +21,21 @@ public struct BackendDoubt: Sendable {
 }
 
 extension Cluster {
+  /// Whether Ansible or Terraform sets up the machines. Either may manage only some of the load balancers.
+  public var isProvisioned: Bool {
+    formats.contains(.ansibleInventory) || formats.contains(.terraform)
+  }
+
+  /// Whether the files set up one load balancer, and there may be another.
+  public var mayHaveSecondBalancer: Bool {
+    // A declared kube-vip stands for any number of nodes, whereas a count confirms this one.
+    if stated.declaration?.balancers?.value.allSatisfy({ $0.kind != .kubeVIP }) == true {
+      return false
+    }
+    let machines = Set(balancers.filter(\.kind.isSelfHosted).map(\.machineName))
+    return soleVIPHolder != nil || isProvisioned && machines.count == 1
+  }
+
   /// The doubts that leave it open whether the load balancers reach every API server.
   public var backendDoubts: [BackendDoubt] {
     balancers.compactMap(backendDoubt).filter(\.limitsVerdict)

@@ -72,6 +72,11 @@ public final class EtcdCluster: Sendable {
     }
   }
 
+  /// Whether only a list of endpoints gives the members.
+  public var isListedByEndpoints: Bool {
+    if case .namedByEndpoints = membership { true } else { false }
+  }
+
   /// Whether the number of members is known.
   public var isComplete: Bool { basis != .unknown }
 

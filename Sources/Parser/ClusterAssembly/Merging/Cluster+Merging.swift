@@ -58,9 +58,13 @@ extension Cluster {
     let commonAPIServer =
       components.apiServers.isEmpty ? builder.commonAPIServer(components.matcher) : nil
     let hasSeveralNodes = builder.nodes.count(where: \.isControlPlane) > 1
-    let missingFacts = builder.missingFacts.filter {
-      !(hasSeveralNodes && $0.appliesOnlyToSingleNode)
-    }
+    let invocations = components.commands.map(\.invocation)
+    stated.unreadSettings += builder.unknownTimings(in: invocations)
+    let missingFacts =
+      stated.unreadSettings.missingFacts
+      + builder.missingFacts.filter {
+        !(hasSeveralNodes && $0.appliesOnlyToSingleNode)
+      }
     let missingForRequirements =
       stated.requirements?.missingFacts(levels, hasBalancers: !components.balancers.isEmpty) ?? []
 
@@ -93,7 +97,7 @@ extension Cluster {
       etcd: components.etcd, overrides: components.overrides, apiServers: components.apiServers,
       controllerManagers: controllerManagers, schedulers: schedulers,
       balancers: components.balancers, commonAPIServer: commonAPIServer,
-      flagSets: builder.flagSets, invocations: components.commands.map(\.invocation),
+      flagSets: builder.flagSets, invocations: invocations,
       machineGroups: builder.machineGroups, levels: levels,
       missingFacts: missingFacts + missingForRequirements,
       conflicts: builder.conflicts, supposed: needsDefaults ? mergeWithDefaults : nil,

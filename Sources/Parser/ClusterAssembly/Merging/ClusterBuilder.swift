@@ -345,7 +345,6 @@ extension StatedFacts {
     isDescription = isDescription || other.isDescription
     lacksHeader = lacksHeader || other.lacksHeader
     serverTable = serverTable ?? other.serverTable
-    assumesStackedEtcd = assumesStackedEtcd || other.assumesStackedEtcd
     hasKubeadmSettings = hasKubeadmSettings || other.hasKubeadmSettings
     kubeadmPatches = kubeadmPatches ?? other.kubeadmPatches
     unreadSettings += other.unreadSettings

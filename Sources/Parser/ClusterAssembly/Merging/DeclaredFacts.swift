@@ -37,10 +37,12 @@ extension Declaration {
         $0.address != nil || !$0.hasGeneratedName && !$0.hasPlaceholderName
       }
       if source.caveats.allSatisfy({
-        [.name, .nameOrDescription].contains($0) || $0 == .defaultValue && listsMachines
+        $0 == .defaultValue && listsMachines
       }) {
         part.conflicts.append(
-          Conflict("control-plane nodes", declared: declared, found: Located(count, source.span)))
+          Conflict(
+            "control-plane nodes", declared: declared, found: Located(count, source.span),
+            reach: .nodeCount(count)))
       }
       let names = Set(part.nodes.map(\.name))
       part.nodes = []
@@ -62,17 +64,19 @@ extension Declaration {
     else { return document }
     return document.changed {
       $0.conflicts.append(
-        Conflict("load balancers", declared: declared, found: Located(count, span)))
+        Conflict(
+          "load balancers", declared: declared, found: Located(count, span), reach: .clientAccess))
     }
   }
 }
 
 extension Conflict {
-  fileprivate init(_ fact: String, declared: Located<Int>, found: Located<Int>) {
+  fileprivate init(_ fact: String, declared: Located<Int>, found: Located<Int>, reach: Doubt.Reach)
+  {
     self.init(
       fact: fact, first: declared.map { "\($0)" }, second: found.map { "\($0)" }, changesCount: true
     )
-    isDeclared = true
+    (isDeclared, self.reach) = (true, reach)
   }
 }
 
@@ -121,9 +125,9 @@ extension Document {
       case .template: .template
       default: nil
       }
-    let own = isScriptList ? .name(.shellVariable, at: span) : part.stated.countSource
+    let own = isScriptList ? CountSource(.shellVariable, at: span) : part.stated.countSource
     guard let doubt else { return own }
-    var source = own ?? CountSource(nil, at: span, caveats: [])
+    var source = own ?? CountSource(nil, at: span)
     source.caveats.append(doubt)
     return source
   }
@@ -138,10 +142,11 @@ extension ClusterBuilder {
     guard let machines = declaration?.machines, let place = nodeCountEvidence.span else { return }
     let names = nodes.filter(\.isControlPlane).map(\.name)
     guard machines.value.zones.count != names.count else { return }
-    conflicts.append(
-      Conflict(
-        fact: "control-plane nodes", first: Located(Conflict.list(names), place),
-        second: machines.map { "\($0.zones.count)" }, changesCount: true))
+    var conflict = Conflict(
+      fact: "control-plane nodes", first: Located(Conflict.list(names), place),
+      second: machines.map { "\($0.zones.count)" }, changesCount: true)
+    conflict.reach = .nodeCount(machines.value.zones.count)
+    conflicts.append(conflict)
   }
 
   /// Returns the declared endpoint, and records a conflict if the files set another one.
@@ -156,10 +161,11 @@ extension ClusterBuilder {
     {
       return declared
     }
-    conflicts.append(
-      Conflict(
-        fact: MissingFact.Topic.endpoint.rawValue, first: declared, second: found,
-        changesCount: false))
+    var conflict = Conflict(
+      fact: MissingFact.Topic.endpoint.rawValue, first: declared, second: found, changesCount: false
+    )
+    (conflict.isDeclared, conflict.reach) = (true, .clientAccess)
+    conflicts.append(conflict)
     return declared
   }
 

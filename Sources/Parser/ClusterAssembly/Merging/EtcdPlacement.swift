@@ -14,7 +14,6 @@ extension [Document] {
       part.topology = Located(.stacked, reason.span)
       part.memberList = .onEachNode
       if reason.value != .noEtcdRole, reason.value != .stackedEtcd { part.etcdAnchor = reason.span }
-      part.stated.assumesStackedEtcd = [.noEtcdRole, .noEtcdGroup].contains(reason.value)
       // For a declared cluster, the summary states the assumption only beside a claim of survival.
       if reason.value == .stackedEtcd {
         part.stated.declaration?.assumesStackedEtcd = true

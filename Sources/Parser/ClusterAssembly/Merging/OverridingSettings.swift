@@ -34,8 +34,6 @@ extension [Document] {
 
 extension ClusterFragment {
   fileprivate mutating func confirmEmbeddedEtcd() {
-    guard stated.guesses.contains(where: { $0.value == .embeddedEtcd }) else { return }
-    stated.assumesStackedEtcd = false
     stated.guesses.removeAll { $0.value == .embeddedEtcd }
   }
 
@@ -67,11 +65,31 @@ extension ClusterFragment {
 }
 
 extension ClusterBuilder {
+  /// Returns the timings that a component gets from a flag whose value is unknown, such as `${LEASE}`.
+  func unknownTimings(in invocations: [Invocation]) -> [UnreadSetting] {
+    // A flag with two values and a misspelled key have findings that raise their own doubts.
+    lazy var reported =
+      conflicts.flatMap { [$0.first.span, $0.second.span] }
+      + documents.flatMap(\.part.stated.unreadKeys).map(\.name.span)
+
+    var unknown: [UnreadSetting] = []
+    for invocation in invocations where invocation.component != .apiServer {
+      for setting in DecidingSetting.flags(of: invocation.component) {
+        guard let (flag, layer) = invocation.flag(setting.flag), flag.text == nil,
+          !overridingLayers.contains(layer),
+          !reported.contains(where: flag.entrySpan.overlaps),
+          let source = file(flag.valueSpan.file), source.origin == nil
+        else { continue }
+        unknown.append(
+          UnreadSetting(setting, of: invocation.component, at: flag.valueSpan, in: source))
+      }
+    }
+    return unknown.uniqued
+  }
+
   /// Puts the unread and the declared flags on top of those of every machine.
   mutating func addOverridingFlags() {
     let unread = documents.flatMap(\.part.stated.unreadSettings)
-    missingFacts.insert(contentsOf: unread.missingFacts, at: 0)
-
     let unknown = unread.filter { !$0.setting.selectsDatastore }.grouped(by: \.component).map {
       settings in
       FlagSet(

@@ -46,7 +46,7 @@ extension TerraformMachines {
     if let outside = list.entries.first(where: {
       ($0.isControlPlane || $0.isEtcd) && !resource.span.overlaps($0.place)
     }) {
-      part.stated.countSource = .name(.terraformVariable, at: outside.place)
+      part.stated.countSource = CountSource(.terraformVariable, at: outside.place)
     }
     return part
   }

@@ -131,7 +131,7 @@ package struct TerraformMachines {
       part.stated.countSource?.subject = .terraformValue(setting.key.value)
     } else {
       part.stated.countSource?.subject = .terraformVariable
-      part.stated.countSource?.caveats = [.nameOrDescription]
+
     }
     return part
   }
@@ -184,7 +184,7 @@ package struct TerraformMachines {
     part.stated.balancersStatedAt = part.balancers.first?.span
     part.stated.workers = nil
     part.addStatus(of: controlPlaneNodes.rows + (etcd?.rows ?? []))
-    if isComplete, !isTool { part.stated.countSource = .name(.terraformResource, at: place) }
+    if isComplete, !isTool { part.stated.countSource = CountSource(.terraformResource, at: place) }
     part.etcdAnchor = place
     part.endpointPolicy = Located(members.isEmpty ? .local : .all, place)
     if isTool { part.identities = ["terraform/\(place.start)"] }

@@ -144,7 +144,9 @@ final class TerraformRoot {
     let creators = named.filter(machines.createsControlPlane)
     guard counted.isEmpty || isOutranked else {
       let parts = gaps.marking(
-        counted.map { $0.markingDefaultCount(in: module) }, machines: creators)
+        counted.map {
+          $0.markingDefaultCount(in: module) { loader.sampleValues(in: self.module.directory) }
+        }, machines: creators)
       return machines.addingTalosEndpoint(of: blocks, to: parts)
     }
     // A module that is named after the control plane has machines, however it creates them.
@@ -251,15 +253,23 @@ extension ClusterFragment {
   }
 
   /// Returns the part, marked if its count is the default of one of the module's variables.
-  fileprivate func markingDefaultCount(in module: TerraformModule) -> ClusterFragment {
+  fileprivate func markingDefaultCount(in module: TerraformModule, samples: () -> [String: String])
+    -> ClusterFragment
+  {
     guard let place = nodesStatedAt, !hasDefaultCount,
-      module.body.all("variable").contains(where: {
+      let variable = module.body.all("variable").first(where: {
         $0.body["default"]?.span.overlaps(place) == true
       })
     else { return self }
+
+    let written = variable.body["default"].flatMap { value in
+      module.files.first { $0.id == value.span.file }?.text(value.span)
+    }
+    let sample = variable.labels.first.flatMap { samples()[$0.value] }
     var part = self
-    part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, caveats: [])
-    part.stated.countSource?.caveats.append(.defaultValue)
+    part.stated.countSource = stated.countSource ?? CountSource(nil, at: place)
+    part.stated.countSource?.caveats +=
+      sample == nil || sample == written ? [.defaultValue] : [.defaultValue, .overridden]
     return part
   }
 }

@@ -183,6 +183,17 @@ final class TerraformLoader {
 
   func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
 
+  /// Returns the values that samples such as `terraform.tfvars.example` give the variables, as they are written.
+  func sampleValues(in directory: String) -> [String: String] {
+    let samples = (companions?.names(inDirectory: directory).files ?? [])
+      .filter { $0.hasSubstring("tfvars") && TerraformModule.FileKind(name: $0) == nil }
+      .compactMap { companions?.file(PathName.normalized("\(directory)/\($0)")) }
+    let values = samples.flatMap { file in
+      HCLFile(file).body.attributes.map { ($0.name.value, file.text($0.value.span)) }
+    }
+    return Dictionary(values) { first, _ in first }
+  }
+
   /// Returns whether a root module has OpenTofu's own files, or was initialized with it.
   func usesOpenTofu(in directory: String) -> Bool {
     if inputs(in: directory).contains(where: { $0.name.hasSuffix(".tofu") }) { return true }

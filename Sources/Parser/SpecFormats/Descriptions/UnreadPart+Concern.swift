@@ -29,7 +29,8 @@ extension UnreadPart {
     if isAboutAnotherTopic { return nil }
     if let timing = intendedTiming(given: known) {
       return .init(
-        hint: bestHint(example: SuggestedYAML.example(of: timing)), isAboutMachines: false)
+        hint: bestHint(example: SuggestedYAML.example(of: timing)), isAboutMachines: false,
+        reach: [.takeover])
     }
     if isFlag {
       // The flag is a word of a command line, or else a key in a section such as `extraArgs`.

@@ -14,7 +14,6 @@ struct ClusterChecker: Sendable {
   private let rulesAfterStartup: [any Rule.Type]
   private let reading: Reading
   private let settings: RuleSettings
-  private let examples: Set<FileID>
   private let includesSummaries: Bool
   /// Verifies advice by running the rules on the changed cluster; `nil` if no advice is needed.
   private let adviceCheck: RuleCheck?
@@ -23,8 +22,6 @@ struct ClusterChecker: Sendable {
   init(_ reading: Reading, settings: RuleSettings, detail: Checking.Detail) {
     self.reading = reading
     self.settings = settings
-    // No cluster is known to run from an unrendered template.
-    examples = reading.isUnrendered ? Set(reading.files.map(\.id)) : reading.examples
     includesSummaries = detail == .complete
     adviceCheck = detail == .complete ? reading.ruleCheck(settings) : nil
 
@@ -63,14 +60,15 @@ struct ClusterChecker: Sendable {
 
   /// Runs the load balancer rules on the templates that belong to no cluster.
   func checkTemplates() -> [CheckedCluster] {
-    reading.templates.models.map { template in
+    reading.templates.models.map { model in
+      // A template that may not be deployed gets at most a warning, as an example does.
+      let samples = Doubt.Reach.findings(.located(in: reading.templates.checked))
+      let template = model.adding([Doubt(aboutSampleAt: model.anchor, reach: samples)])
       // A template shows too little of a cluster to tell whether that is a lab.
       let profile = settings.chosenProfile(of: template) ?? .standard
       let view = ClusterView(
         cluster: template, assessment: Assessment(template), profile: profile, files: reading.files,
         namedFiles: reading.namedFiles, offersAdvice: false)
-      // A template that may not be deployed gets at most a warning, as an example does.
-      view.examples = reading.templates.checked
 
       let findings = run(rules.filter { $0.about.category == .loadBalancer }, in: view)
       // The template alone does not show how many machines there are, or where they run.
@@ -91,7 +89,6 @@ struct ClusterChecker: Sendable {
     let view = ClusterView(
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
       namedFiles: reading.namedFiles, silentRules: silentRules, offersAdvice: adviceCheck != nil)
-    view.examples = examples
 
     var findings = run(remainingRules(after: silentRules), in: view)
     // The incomplete clusters follow the described ones, and get no verdict.

@@ -20,8 +20,7 @@ package struct Options: Sendable, Equatable {
   /// Whether templates and unsupported files that a scan finds are problems too.
   package var isStrict = false
   package var allowsEmpty = false
-  /// Whether the clusters will also be evaluated against the requirements of other designs.
-  package var comparesDesigns = false
+
   /// Whether all inputs belong to one cluster.
   package var merges = false
   /// The Kubernetes version to assume, which overrides any version in the inputs.

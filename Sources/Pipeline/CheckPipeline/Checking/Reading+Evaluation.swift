@@ -46,17 +46,13 @@ extension Reading {
       guard let file = files[id] else { return [] }
       return Self.possibleHostNames(in: file)
     }
-    let examples = examples
     let hasProblems = !problems.isEmpty
 
     var check = RuleCheck(
       usedNames: usedNames,
       provesOutage: { assessment in
-        let view = makeView(of: assessment, settings: settings)
-        // An example gets at most a warning, and so proves no outage.
-        view.examples = examples
         // An input problem fails the run by itself.
-        return hasProblems || Self.hasErrorForOutage(view)
+        hasProblems || Self.hasErrorForOutage(makeView(of: assessment, settings: settings))
       },
       run: { rulesOfErrors(in: $0, since: $1, settings: settings) })
     check.toleratesCrash = { assessment in toleratesCrash(in: assessment, settings: settings) }
@@ -82,7 +78,7 @@ extension Reading {
     let findings = RuleEngine.findings(
       in: makeView(of: assessment, settings: settings), rules: Catalog.crashRules,
       loudness: settings.severity, edits: { _ in [] })
-    return !findings.isEmpty && findings.allSatisfy { $0.severity < .error && $0.caps.isEmpty }
+    return !findings.isEmpty && findings.allSatisfy { $0.severity < .error && !$0.isGuess }
   }
 
   /// Returns the view of a cluster that the rules check, without any advice.

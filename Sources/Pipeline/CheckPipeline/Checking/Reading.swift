@@ -21,7 +21,7 @@ package struct Reading: Sendable {
   package let describedClusters: [Cluster]
   /// The models of scanned files that are linted, but are too incomplete for a verdict.
   package let incompleteClusters: [Cluster]
-  /// For each of the `models`, the `StartupFailures` rules that found nothing.
+  /// For each of the `models`, the rules that have run and found nothing.
   let silentRules: [[any Rule.Type]]
   let templates: RemainingTemplates
   private let outcomes: FileOutcomes
@@ -202,7 +202,7 @@ extension Reading {
       scope: PolicyScope(located, outcomes), options: options)
     let started = CheckedStartup(
       policy, webhooks: assembled.assembly.objects.unplaced, problems: problems,
-      namedFiles: list.namedFiles, options: options)
+      namedFiles: list.namedFiles, samples: outcomes.examples, options: options)
 
     let directories = UnreadDirectories(list)
     let clusterPaths = located.clusters.flatMap(\.files).compactMap { policy.files[$0]?.path }

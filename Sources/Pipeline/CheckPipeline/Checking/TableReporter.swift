@@ -48,8 +48,7 @@ package enum TableReporter {
   }
 
   /// Assesses a design once for each other design that adds a requirement, with only that design's
-  /// requirements. The design must have been read with `Options.comparesDesigns`, which records the findings
-  /// that could keep a requirement from being proven.
+  /// requirements.
   private static func assessments(of design: Assessment, againstRequirementsOf others: [Assessment])
     -> [Assessment]
   {

@@ -262,7 +262,7 @@ package enum Improving {
   /// Returns the changes needed to survive any one failure domain, if it is unknown whether the
   /// cluster does.
   private static func domainImprovement(_ assessment: Assessment) -> Improvement? {
-    guard assessment.standing == .open else { return nil }
+    guard assessment.standing != .fatal, !assessment.hasProvenTolerance else { return nil }
     return assessment.improvement(survivingAnyOne: assessment.cluster.mainLevel ?? "zone")
   }
 

@@ -175,7 +175,7 @@ package struct ClusterDraft {
       let groups = PathName.isPage(source.path) ? nil : source.groups?.map { YAMLText.scalar($0) }
       let value = groups.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
       let key = value.map { "control-plane-group: \($0)" } ?? "control-planes: found"
-      lines.append("\(key)  # guess: \(source.text)")
+      lines.append("\(key)  # from \(source.text)")
     } else if cluster.controlPlaneBasis == .seen {
       lines.append("control-planes: found  # guess: the \(count) nodes that were found are all")
     } else if !cluster.isControlPlaneComplete, cluster.stated.managedProvider == nil {

@@ -19,7 +19,7 @@ extension CheckReport {
     let marked = clusters.filter { $0.summary.standing == .fatal }
     if marked.isEmpty { return [] }
 
-    let guesses = Dictionary(grouping: findings.filter { !$0.caps.isEmpty }, by: \.cluster)
+    let guesses = Dictionary(grouping: findings.filter(\.isGuess), by: \.cluster)
     let accepted = Dictionary(grouping: suppressed.map(\.finding), by: \.cluster)
     let isRelaxed = changesRules || findings.contains { $0.severity == .error && !$0.failsRun }
 
@@ -27,7 +27,7 @@ extension CheckReport {
       if report.profile == .lab || report.labReason == .kind { return (report.name, .lab) }
 
       let hasAcceptedError = accepted[report.name, default: []].contains {
-        $0.severity == .error || !$0.caps.isEmpty
+        $0.severity == .error || $0.isGuess
       }
       // A finding about a file names no cluster.
       let candidates =
@@ -73,11 +73,13 @@ extension NextStep {
   /// Creates the step that turns a finding which rests on a guess into an error, if the guess is right.
   fileprivate init(confirming finding: Finding, in cluster: Cluster) {
     let entry = cluster.stated.site?.entry
-    let caps = Set(finding.caps)
-    let isAboutNodes = !caps.isDisjoint(with: [
-      .guessedCount, .assumedEtcd, .guessedDomains, .weakSource,
-    ])
-    let mayLackMachines = caps.contains(.incompleteInput)
+    let isAboutNodes = finding.caps.contains { cap in
+      switch cap {
+      case .doubt(.nodeCount), .doubt(.members), .doubt(.domains), .doubt(.located): true
+      default: false
+      }
+    }
+    let mayLackMachines = finding.caps.contains(.doubt(.foundMachines))
     let mayLackNodes = mayLackMachines && cluster.controlPlaneBasis == .seen
     let mayLackBalancers = mayLackMachines && finding.category == .loadBalancer
 

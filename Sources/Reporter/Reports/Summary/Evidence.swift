@@ -10,6 +10,9 @@ struct Evidence {
   /// The missing facts that no input or requirement asks about.
   private(set) var unasked: [Unknown] = []
 
+  /// The keys that the result ignores, starting with those that could change it.
+  var notRead: [String] { cluster.stated.unreadKeys.map(\.name.value) }
+
   private let assessment: Assessment
   private let headline: Headline
   private var cluster: Cluster { assessment.cluster }
@@ -48,7 +51,9 @@ struct Evidence {
     assumed += working.enclosingDomains.map {
       .domainStaysUp(level: $0.failureClass.name, name: $0.name)
     }
-    let unplaced = working.unplacedDependencies.map(\.name)
+    let unplaced = working.doubts.compactMap {
+      if case .dependencyPlacement(let name) = $0.kind { name } else { nil }
+    }
     guard !unplaced.isEmpty else { return }
     unknown.append(.placement(dependencies: unplaced))
   }
@@ -96,8 +101,9 @@ struct Evidence {
     if cluster.isEndpointExternal, let node = cluster.endpointNode {
       assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
     }
-    if cluster.hasUnknownVRRPPriority { unknown.append(.vrrpPriority) }
-    if let holder = working.doubtfulHolder { return unknown.append(.vipHolder(holder.machineName)) }
+    let kinds = working.doubts.map(\.kind)
+    if kinds.contains(.vrrpPriority) { unknown.append(.vrrpPriority) }
+    for case .vipHolder(let machine) in kinds { return unknown.append(.vipHolder(machine)) }
     guard let gap = working.missingClientAccessFact else { return }
 
     if working.coversClientAccess {

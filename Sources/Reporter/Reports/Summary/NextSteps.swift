@@ -74,9 +74,8 @@ struct NextSteps {
     if cluster.etcdFault?.fault == .split, [.nodeCount, .members].contains(topic) { return nil }
 
     switch topic {
-    case .nodeCount, .hiddenControlPlane:
+    case .nodeCount, .hiddenControlPlane, .hybridRole:
       confirmGuessedCount()
-      if settings.isEmpty { confirmInstalledGroups() }
       askCounts()
       if steps.isEmpty, settings.isEmpty { ask(for: cluster.nodeListing) }
     case .members: askMembers()
@@ -124,7 +123,8 @@ struct NextSteps {
     // if the topology is complete. It cannot wait if there is a single point of failure, which is
     // only a warning until the count is confirmed.
     let canWait =
-      onlyConfirmsGuess && assessment.standing != .fatal && cluster.isControlPlaneComplete
+      onlyConfirmsGuess && assessment.standing != .fatal && !cluster.hasMissingFact(on: .hybridRole)
+      && cluster.isControlPlaneComplete
       && !cluster.hasSupposed
     if canWait {
       if let settingsStep { further.append(settingsStep) }
@@ -203,20 +203,20 @@ struct NextSteps {
 
   // MARK: Counts
 
-  /// Asks the user to confirm a node count that haplan inferred, for example from an inventory group.
+  /// Asks the user to confirm the control-plane nodes, if they are in doubt.
   private mutating func confirmGuessedCount() {
-    guard let source = cluster.stated.countSource, let entry else { return }
-    // The entries for the clusters of one inventory need their groups, even if those are certain.
-    guard !source.caveats.isEmpty || !entry.others.isEmpty else { return }
-    ask(Self.confirmationOfNodes(in: cluster))
-  }
+    guard cluster.stated.countSource != nil, let entry else { return }
 
-  /// Asks the user to confirm the groups on which the playbooks install the control plane.
-  private mutating func confirmInstalledGroups() {
-    guard canUseConfigEntry else { return }
-    for case .installedOnGroups(let groups, areNamed: false) in cluster.stated.guesses.map(\.value)
-    {
-      ask(.inventoryGroups(groups))
+    let isInDoubt = assessment.doubts.contains { doubt in
+      switch doubt.kind {
+      case .count, .assumption(.installedOnGroups): true
+      case .missingFact(let fact): fact.topic == .hybridRole
+      default: false
+      }
+    }
+    // An entry also settles where etcd runs, and the clusters of one inventory need their groups.
+    if isInDoubt || cluster.hasSupposed || !entry.others.isEmpty {
+      ask(Self.confirmationOfNodes(in: cluster))
     }
   }
 
@@ -336,6 +336,7 @@ extension Assessment {
     case .topic(let topic): return step(providing: topic)
     case .fact(let fact): return step(providing: fact)
     case .edit(let imperative): return .change(imperative)
+    case .choice(let rival): return NextStep(selecting: rival, entry: cluster.stated.site?.entry)
     case .timings:
       var steps = NextSteps(blank: self, Evidence(self))
       steps.askTimings()

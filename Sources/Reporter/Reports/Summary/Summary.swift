@@ -98,10 +98,8 @@ package struct Summary: Hashable, Sendable {
   mutating func removeRepetition(of cluster: Cluster) {
     // A spec without a header already states the topology in haplan's own terms.
     if cluster.stated.lacksHeader, !cluster.stated.isDescription { readAs = nil }
-    assumed.removeAll { assumption in
-      if case .installedOnGroups(_, areNamed: true) = assumption { return source != nil }
-      return assumption == .sharedLeaseFlags
-    }
+    assumed.removeAll { $0 == .sharedLeaseFlags }
+
     // A `Next` step that asks for the load balancers already says that they were not checked.
     if next.contains(where: \.asksOnlyForBalancers) {
       unknown.removeAll { $0 == .clientAccess(balancersFound: 0) || $0 == .balancerRedundancy }
@@ -205,7 +203,7 @@ extension Assessment {
     let evidence = Evidence(self)
     let steps = NextSteps(self, evidence)
     let isOutageUnproven = claim.isOutageUnproven
-    let rivals = cluster.stated.rivals
+    let rivals = doubts.compactMap(\.rival)
 
     return Summary(
       standing: isOutageUnproven || !rivals.isEmpty ? .open : grade(of: claim),
@@ -213,7 +211,7 @@ extension Assessment {
       unmet: RequirementResult.all(of: self).filter { $0.status == .notMet }.map(\.line),
       errors: rules?.errors ?? [],
       source: sourceLine, readAs: readAsLine,
-      notRead: cluster.stated.unreadKeys.map(\.name.value), found: cluster.foundOutline,
+      notRead: evidence.notRead, found: cluster.foundOutline,
       now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
       unknown: (isOutageUnproven ? [.outage] : []) + evidence.unknown,
@@ -231,22 +229,18 @@ extension Assessment {
     if claim.componentsFailingOnEveryNode != nil || isCrashFatal { return .fatal }
     guard standing == .sound else { return standing }
 
-    // A cluster whose client path is unknown may still have a single point of failure there.
-    let isUnproven =
-      !claim.includesClientAccess || cluster.stated.isStarter || mayStrandVIP
-      || cluster.stated.unreadKeys.contains { $0.concern != nil }
-      || !cluster.stated.unreadSettings.isEmpty
-      || requirements.contains { $0.status == .notProven }
-    return isUnproven ? .open : .sound
+    return requirements.contains { $0.status == .notProven } ? .open : .sound
   }
 
   /// The origin of the node count, if there is a reason to doubt it.
   private var sourceLine: String? {
-    if cluster.stated.isStarter {
-      return "the unedited starter spec from `haplan init`, which describes no real cluster"
+    doubts.firstResult { doubt in
+      switch doubt.kind {
+      case .starter: doubt.reason
+      case .count(let source): source.text
+      default: nil
+      }
     }
-    guard let source = cluster.stated.countSource, !source.caveats.isEmpty else { return nil }
-    return source.text
   }
 
   /// The topology that was read from a description, a spec without a header, or a server list.

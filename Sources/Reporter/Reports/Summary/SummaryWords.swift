@@ -40,23 +40,6 @@ extension Unknown {
   }
 }
 
-extension Rival {
-  /// The group or the file, as the user knows it.
-  var name: String {
-    switch source {
-    case .group(let name, _): "group \(Visible.text(name))"
-    case .file(let path, _, _): Visible.text(path)
-    }
-  }
-
-  /// The rival and its size, such as `group masters_ha (3 nodes)`.
-  var text: String {
-    let size = Words.counted(nodeCount, "node")
-    if case .file = source { return "the one in \(name) (\(size))" }
-    return "\(name) (\(size))"
-  }
-}
-
 extension Assumption {
   /// The assumption as a clause for a reviewer. Unlike `text`, it describes where etcd runs without
   /// naming config keys, which only concern the author.

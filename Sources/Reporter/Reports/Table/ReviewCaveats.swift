@@ -118,7 +118,7 @@ private struct CaveatLists {
     }
     notes += summary.assumed.filter(\.isAboutReading).map { "Assumed that \($0.text)." }
 
-    let harmlessKeys = cluster.stated.unreadKeys.filter { $0.concern == nil }.map(\.name.value)
+    let harmlessKeys = summary.notRead.filter { !doubtfulKeys.contains($0) }
     if !harmlessKeys.isEmpty {
       notes.append("Not read: \(Words.truncated(harmlessKeys, after: 6)).")
     }
@@ -133,8 +133,7 @@ private struct CaveatLists {
       unknowns.append(.clientAccess(balancersFound: 0))
     }
 
-    let relevantKeys = cluster.stated.unreadKeys.filter { $0.concern != nil }.map(\.name.value)
-    var parts = unknowns.compactMap(\.uncoveredPart).uniqued + Self.phrase(forUnread: relevantKeys)
+    var parts = unknowns.compactMap(\.uncoveredPart).uniqued + Self.phrase(forUnread: doubtfulKeys)
     if gaps.contains(where: isVIPReleaseGap) {
       parts.append("whether the VIP leaves a node on which only the API server has crashed")
     }
@@ -149,7 +148,7 @@ private struct CaveatLists {
       .map(\.text)
   }
 
-  /// The gaps that appear nowhere else on the page, and the caveats on failover times.
+  /// The gaps and doubts that appear nowhere else on the page, and the caveats on failover times.
   var remainingCaveats: [String] {
     let remaining = gaps.filter { gap in
       let isInPlacementTable = cluster.levels.contains(gap.fact)
@@ -158,7 +157,12 @@ private struct CaveatLists {
       return !isInPlacementTable && !isUncovered && !isLocalEtcdGap(gap) && !isAboutOnlyMember
     }
     let timeCaveats = timed.map { ReviewFacts.timeCaveats($0) } ?? []
-    return remaining.map(\.message).uniqued + timeCaveats
+    let suspicions = assessment.doubts.filter { $0.kind == .finding }.map(\.reason)
+    return (remaining.map(\.message) + suspicions).uniqued + timeCaveats
+  }
+
+  private var doubtfulKeys: [String] {
+    assessment.doubts.compactMap { if case .unreadKey(let name, _) = $0.kind { name } else { nil } }
   }
 
   /// Whether the machines have no failure domains, and the summary does not list those as unknown.
@@ -244,7 +248,7 @@ extension Assumption {
     // Any other assumption covers a gap only if both have the same location in the input.
     default:
       [nil, .failureDomains, .distributionVersion, .vipRelease].contains(gap.topic)
-        && assessment.cluster.stated.guesses.contains(Located(self, gap.span))
+        && assessment.cluster.location(of: self) == gap.span
     }
   }
 
@@ -252,7 +256,7 @@ extension Assumption {
   fileprivate var isAboutReading: Bool {
     switch self {
     case .keyIsEtcdServers, .keyIsControlPlane, .keyIsRequirement, .keysAreZones, .sameOrder,
-      .sharedLeaseFlags, .secondsWithoutUnit, .repeatedEntries, .groupIsDomain, .variableIsDomain:
+      .sharedLeaseFlags, .secondsWithoutUnit, .repeatedEntries, .groupIsDomain:
       true
     default: false
     }

@@ -291,7 +291,8 @@ import Testing
     case .placeMachines(let names, let level, _):
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)
-    case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
+    case .placeDependencies:
+      return !summary.unknown.contains { if case .placement = $0 { true } else { false } }
     case .countMembers: return cluster.etcd.isComplete
     case .placeBalancers: return Assessment(cluster).unplaced(at: "zone").isEmpty
     case .countNodes: return cluster.controlPlaneBasis == .stated

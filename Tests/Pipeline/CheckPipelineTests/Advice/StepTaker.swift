@@ -117,7 +117,8 @@ struct StepTaker {
           let value =
             switch setting {
             case .leaderElection: "true"
-            case .lease: "150s"
+            // The lease that `UnreadSettingLawTests` plants.
+            case .lease: "120s"
             case .renewDeadline: "10s"
             case .retryPeriod: "2s"
             case .etcdServers: "'\(urls.joined(separator: ","))'"

@@ -104,7 +104,7 @@ import Testing
     let repository = healthy.replacing(
       "groups['k8s_masters']", with: "groups['k8s_masters'] if host != 'elm3'",
       in: Repository.haproxy)
-    #expect(try repository.check().findings == ["warning lb-backend-missing haproxy.cfg.j2:11"])
+    #expect(try repository.check().findings == ["error lb-backend-missing haproxy.cfg.j2:11"])
   }
 
   @Test func `the flags and the endpoint of a kubeadm template are checked`() throws {

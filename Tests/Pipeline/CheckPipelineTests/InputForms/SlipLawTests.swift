@@ -199,7 +199,8 @@ import Testing
     let cluster = try #require(item.cluster)
 
     #expect(cluster.etcd.topology?.value == .external && cluster.etcd.members.count == 3)
-    #expect(cluster.conflicts.isEmpty && !cluster.stated.assumesStackedEtcd)
+    #expect(
+      cluster.conflicts.isEmpty && !cluster.stated.guesses.contains { $0.value == .noEtcdKey })
   }
 
   @Test func `an unreadable requirement is unproven, and its neighbors are checked`() throws {

@@ -176,17 +176,17 @@ import Testing
   }
 
   @Test func `a guessed count proves nothing until the step in the help is taken`() throws {
-    let inventory = "[k8s_masters]\nm1\nm2\nm3\n[etcd:children]\nk8s_masters\n"
+    let variable = ("main.tf", "variable \"control_plane_count\" {\n  default = 3\n}\n")
     let entry =
-      "requirements: {survive: [1 machine]}\nclusters:\n  - name: shop\n    paths: [hosts.ini]\n"
+      "requirements: {survive: [1 machine]}\nclusters:\n  - name: shop\n    paths: [main.tf]\n"
       + "    load-balancers: [{name: nlb, kind: cloud}]\n"
-    let guessed = try LawCase("guessed", [("hosts.ini", inventory), (".haplan.yaml", entry)])
+    let guessed = try LawCase("guessed", [variable, (".haplan.yaml", entry)])
     #expect(try statuses(guessed) == [.notProven])
 
     let help = try #require(
       guessed.check.findings.first { $0.rule == "requirement-unproven" }?.help)
     let confirmed = [
-      ("hosts.ini", inventory), (".haplan.yaml", entry + "    \(help.split(separator: "`")[1])\n"),
+      variable, (".haplan.yaml", entry + "    \(help.split(separator: "`")[1])\n"),
     ]
     #expect(try statuses(LawCase("confirmed", confirmed)) == [.met])
   }

@@ -51,7 +51,11 @@ import Testing
   @Test func `a fault that rests on a guess fails the run once the guess is confirmed`() throws {
     // Few inputs rest on a guess, so a sample may have none besides this one.
     let guessed = try LawCase(
-      "a guessed count", [("main.tf", "variable \"control_plane_count\" {\n  default = 2\n}\n")])
+      "a guessed count",
+      [
+        ("main.tf", "variable \"control_plane_count\" {\n  default = 2\n}\n"),
+        ("terraform.tfvars.example", "control_plane_count = 3\n"),
+      ])
     var confirmed = 0
     for original in [guessed] + LawCorpus.all where original.cluster != nil {
       var item = original

@@ -27,12 +27,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("hosts.ini", masters, "group k8s_masters, hosts.ini:1 (guessed from its name)"),
-    ("main.tf", terraform, "main.tf:2 (guessed from its name, a variable's default)"),
+    ("main.tf", terraform.replacing("2", with: "3"), "main.tf:2 (a variable's default)"),
+    ("examples/hosts.ini", masters, "group k8s_masters, examples/hosts.ini:1 (an example file)"),
     ("examples/hosts.ini", kubespray, "examples/hosts.ini:1 (an example file)"),
     (
-      "k8s.sh", "apt-get install kubeadm\nMASTERS=(10.0.0.1 10.0.0.2 10.0.0.3)\n",
-      "a shell variable, k8s.sh:2"
+      "examples/k8s.sh", "apt-get install kubeadm\nMASTERS=(10.0.0.1 10.0.0.2 10.0.0.3)\n",
+      "a shell variable, examples/k8s.sh:2"
     ),
   ])
   func `a guessed count is labeled and does not fail the run`(
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test func `confirming the guess that init drafts makes it an error`() throws {
-    let directory = try directory(["prod/hosts.ini": Self.masters])
+    let directory = try directory(["prod/hosts.ini": Self.masters + "[hybrid]\nh1\n"])
     #expect(try run("init", in: directory).status == 0)
     #expect(try run("check", "--profile", "prod", in: directory).status == 0)
     let draft = try directory.read(".haplan.yaml")

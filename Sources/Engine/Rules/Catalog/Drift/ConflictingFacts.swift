@@ -68,11 +68,16 @@ struct ConflictingFacts: Rule {
       violation.grade = conflict.changesCount ? Self.affectsCountGrade : nil
       violation.help = "update whichever value is out of date"
       violation.subject = conflict.fact
+      violation.doubt = conflict.reach.map {
+        Doubt(
+          reaching: [$0], "a file contradicts the \(conflict.fact) in .haplan.yaml",
+          step: "update whichever value is out of date", at: conflict.second.span)
+      }
       if conflict.isDeclared {
-        violation.isUnconfirmed = true
+        violation.isUnconfirmed = conflict.changesCount
         violation.notes = ["the result uses the value in .haplan.yaml"]
         violation.help =
-          "update whichever value is out of date, or remove the count from .haplan.yaml"
+          "update whichever value is out of date, or remove the \(conflict.changesCount ? "count" : "value") from .haplan.yaml"
       }
       if conflict.awaitsRestart {
         violation.isUnconfirmed = true

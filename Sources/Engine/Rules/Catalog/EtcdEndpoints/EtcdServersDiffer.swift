@@ -40,8 +40,9 @@ struct EtcdServersDiffer: Rule {
   /// Reports an installer's list that differs from the known members, or conflicts with an API server's own list.
   private func staleInstallerList(in view: ClusterView) -> Violation? {
     let cluster = view.cluster
+    // An unresolved name may be a load balancer, unless its list shares other names with the API servers' own.
     guard let list = cluster.stated.installerEtcdList, let span = list.span,
-      !list.hasUnresolvedHost,
+      !list.hasUnresolvedHost || cluster.etcd.isListedByEndpoints && !list.members.isEmpty,
       let server = view.serversWithStatedLists.first(where: { $0.servers.source != .list })
     else { return nil }
 
@@ -64,12 +65,15 @@ struct EtcdServersDiffer: Rule {
     violation.notes = [
       "at the next upgrade, \(tool) replaces --etcd-servers with this list from \(view.file(span.file)?.name ?? "its config")"
     ]
+    if cluster.formats.contains(.kubeadm) {
+      violation.notes.append("a running cluster keeps this list in the kubeadm-config ConfigMap")
+    }
     violation.related = [
       (server.servers.span, "list on \(server.name)"), (statedAt, "etcd members defined here"),
     ]
     .compactMap { span, label in span.map { .init(label, at: $0) } }.uniqued(by: \.span)
     violation.help = "list the current members in both places; `etcdctl member list` shows them"
-    violation.isUnconfirmed = !list.strayNames.isEmpty
+    violation.isUnconfirmed = !list.strayNames.isEmpty || list.hasUnresolvedHost
     return violation
   }
 

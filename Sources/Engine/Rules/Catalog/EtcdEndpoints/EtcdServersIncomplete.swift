@@ -92,7 +92,7 @@ struct EtcdServersIncomplete: Rule {
 
     // If the membership is inferred from these lists, etcd-servers-differ reports differences.
     let listsDiffer = Set(votersByServer).count > 1
-    if case .namedByEndpoints = etcd.membership, listsDiffer { return [] }
+    if etcd.isListedByEndpoints, listsDiffer { return [] }
 
     // If all lists together have no more members than etcd can lose, then losing those members
     // takes every API server down while etcd keeps its quorum.

@@ -218,8 +218,8 @@ struct DuplicateHostIdentity: Rule {
         violation.help = "list each machine once, with a unique address"
         violation.grade = grade
         if [host, other.host].allSatisfy({ isInControlPlane($0, of: cluster) }) {
-          violation.doubt = FindingDoubt(
-            .sharedFailure(.machine), reason: "two machines have the address \(address.value)",
+          violation.doubt = Doubt(
+            reaching: [.sharedFailure(.machine)], "two machines have the address \(address.value)",
             step: "give each machine its own address", at: address.span)
         }
         found.append(violation)

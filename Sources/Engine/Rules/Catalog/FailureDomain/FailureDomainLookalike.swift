@@ -59,8 +59,8 @@ struct FailureDomainLookalike: Rule {
       violation.related = [.init("spelled `\(known.name)` here", at: known.place.span)]
       violation.help = "if they are the same, use one spelling for both"
       violation.subject = "\(what):\(name)"
-      violation.doubt = FindingDoubt(
-        .sharedFailure(.domain(place.level)), reason: "`\(name)` may be `\(known.name)`",
+      violation.doubt = Doubt(
+        reaching: [.sharedFailure(.domain(place.level))], "`\(name)` may be `\(known.name)`",
         step: "use one spelling, or suppress \(Self.about.name) if they really differ",
         at: place.span)
       return violation

@@ -60,6 +60,12 @@ struct DescriptionKeyUnread: Rule {
       case .form(let form):
         "use a form such as `\(form)`, or prefix the key with `x-` to ignore it"
       }
+    // An unread requirement is unproven itself, and changes no other.
+    violation.doubt = Doubt(
+      .unreadKey(name: mark.text, value: concern.value),
+      reach: concern.isRequirement ? [.headline] : [.headline] + concern.reach,
+      "`\(mark.text)` was not understood",
+      need: .edit("correct `\(mark.text)`, or prefix it with `x-` to ignore it"), at: mark.span)
     return violation
   }
 

@@ -69,20 +69,13 @@ struct LBSingleInstance: Rule {
     violation.concernsTopology = cluster.soleVIPHolder == nil
     if cluster.soleVIPHolder != nil {
       violation.help = "configure the VIP on every control-plane node"
-      violation.basis = .seen
     }
-    // Ansible and Terraform may manage only some of the load balancers.
-    let isProvisioned =
-      cluster.formats.contains(.ansibleInventory) || cluster.formats.contains(.terraform)
-    if isProvisioned {
-      violation.basis = .seen
+    if cluster.mayHaveSecondBalancer { violation.basis = .seen }
+    if cluster.isProvisioned {
       violation.notes = [
         "if there are others, list them as `load-balancers` under `clusters` in .haplan.yaml"
       ]
     }
-    // A declared kube-vip stands for any number of nodes, whereas a count confirms this one.
-    let declared = cluster.stated.declaration?.balancers?.value
-    if declared?.allSatisfy({ $0.kind != .kubeVIP }) == true { violation.basis = .stated }
     return [violation]
   }
 }

@@ -37,7 +37,7 @@ struct EtcdDuplicateMemberName: Rule {
   /// The default name is harmless in a single-member cluster, where nothing can collide with it.
   private func violations(of etcd: EtcdCluster) -> [Violation] {
     // An endpoint list does not give the members' real names.
-    if case .namedByEndpoints = etcd.membership { return [] }
+    if etcd.isListedByEndpoints { return [] }
 
     var violations: [Violation] = []
     var membersByName: [String: Member] = [:]

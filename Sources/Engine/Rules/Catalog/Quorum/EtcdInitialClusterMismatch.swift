@@ -90,7 +90,14 @@ struct EtcdInitialClusterMismatch: Rule {
     let listViolation =
       InitialClusterComparison().violation(among: validMembers)
       ?? loneFirstMemberViolation(among: validMembers)
-    if let listViolation { violations.append(listViolation) }
+    if var listViolation {
+      listViolation.doubt = Doubt(
+        reaching: [.topology], "the etcd members may not form one cluster",
+        step:
+          "give all members the same --initial-cluster and token, or suppress \(Self.about.name) if they already have data",
+        at: listViolation.span)
+      violations.append(listViolation)
+    }
     return violations
   }
 

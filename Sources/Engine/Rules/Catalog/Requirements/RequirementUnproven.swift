@@ -61,12 +61,10 @@ struct RequirementUnproven: Rule {
       var violation = view.violation(
         "requirement \"\(outcome.risk.subject)\" cannot be proven: \(doubt.reason)",
         ofRequirementAt: outcome.span)
-      (violation.help, violation.need) = (Self.generalHelp, Self.need(for: doubt))
-      if case .gap(let gap) = doubt, let span = gap.span, span != violation.span {
-        violation.related.append(.init("not confirmed", at: span))
-      }
-      if case .madeUpValues(let values) = doubt {
-        violation.related += values.map { .init("made up by a fix", at: $0.span) }
+      (violation.help, violation.need) = (Self.generalHelp, doubt.need)
+      if ![violation.span, view.cluster.anchor].contains(doubt.span) {
+        let label = if case .madeUp = doubt.kind { "made up by a fix" } else { "not confirmed" }
+        violation.related.append(.init(label, at: doubt.span))
       }
       return violation
     }
@@ -104,11 +102,10 @@ struct RequirementUnproven: Rule {
       let shown = Words.few(names)
       missing = "\(shown) \(names.count == 1 ? "has" : "have") no \(DomainType(level).noun)"
       topic = .failureDomains
-    } else if let unread = cluster.stated.unreadSettings.filter({ !$0.setting.decidesOnlyFailover })
-      .missingFacts.first
-    {
-      (missing, topic) = (unread.message, .unreadSetting)
+    } else if let unread = view.assessment.doubts.first(where: \.isAboutUnreadEtcd) {
+      (missing, topic) = (unread.reason, .unreadSetting)
     }
+
     var violation = view.violation(
       "requirement \"\(entry.failures.described)\" cannot be proven: \(missing)",
       ofRequirementAt: entry.span)
@@ -173,19 +170,14 @@ struct RequirementUnproven: Rule {
   private static let generalHelp =
     "add the missing config, or state the fact in a spec; `haplan table` lists all unknowns"
 
-  private static func need(for doubt: RequirementOutcome.Doubt) -> Need {
-    switch doubt {
-    case .illustrativeCluster:
-      .edit(
-        "if the cluster is real, pass its files by name, or list them under `clusters` in .haplan.yaml"
-      )
-    case .tooFewBalancersFound, .unknownClientAccess: .topic(.clientAccess)
-    case .guessedNodes: .topic(.nodeCount)
-    case .gap(let gap): gap.need
-    case .madeUpValues(let values):
-      .edit(
-        MadeUpValue.instruction(for: values.map(\.value)) { Words.few($0) }
-          + ", and delete any `# replace:` or `# confirm:` comment")
+}
+
+extension Doubt {
+  /// Whether the user has to state the datastore, or the etcd members that the API servers list.
+  fileprivate var isAboutUnreadEtcd: Bool {
+    guard case .unknownSetting(let setting) = kind, case .topic(.unreadSetting) = need else {
+      return false
     }
+    return !setting.decidesOnlyFailover
   }
 }

@@ -40,6 +40,7 @@ extension AnsibleInventoryFormat {
       }
       part.stated.uncheckedGroups = cluster.reader.otherControlPlaneGroups
       part.stated.rivals = cluster.reader.rivalGroups
+      part.missingFacts += cluster.reader.hybridGroups
       result.parts.append(part)
       result.problems += cluster.reader.problems
     }

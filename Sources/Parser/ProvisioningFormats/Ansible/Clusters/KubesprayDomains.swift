@@ -38,16 +38,11 @@ extension KubesprayReader {
     part.stated.marks += settings.map(\.key).filter { !DomainType.stated(by: $0.value).isEmpty }
       .map(TextMark.init(unread:))
     for domain in machines.flatMap(\.domains).uniqued(by: \.level) {
-      guard let key = all.joined().first(where: { $0.value.span == domain.span })?.key else {
-        continue
-      }
-      let isGroup = inventory.groups.contains { $0.span == key.span }
+      guard let key = all.joined().first(where: { $0.value.span == domain.span })?.key,
+        inventory.groups.contains(where: { $0.span == key.span })
+      else { continue }
       part.stated.guesses.append(
-        key.map {
-          isGroup
-            ? .groupIsDomain(domain.names[0], level: domain.level)
-            : .variableIsDomain($0, level: domain.level)
-        })
+        Located(.groupIsDomain(domain.names[0], level: domain.level), key.span))
     }
   }
 

@@ -65,7 +65,6 @@ extension KubesprayReader {
       guard !groups.isRKE2,
         !settings.contains(where: { $0.value.hasSubstring("cluster-init") })
       else { return }
-      part.stated.assumesStackedEtcd = true
       part.stated.guesses.append(Located(.embeddedEtcd, part.anchor))
     } else {
       part.flagSets = K3sDefaults.elsewhere(at: part.anchor, "k3s uses SQLite as its datastore")

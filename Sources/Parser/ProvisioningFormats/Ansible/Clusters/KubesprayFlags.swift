@@ -247,13 +247,13 @@ extension KubesprayReader {
       return Flag(flag, .text(standard), at: anchor(of: component))
     }
     return Flag(
-      name: flag, value: value(text), nameSpan: variable.nameSpan, valueSpan: text.span,
+      name: flag, value: value(text, on: host), nameSpan: variable.nameSpan, valueSpan: text.span,
       entrySpan: variable.entrySpan)
   }
 
-  private mutating func value(_ text: Located<String>) -> Flag.Value {
-    InventoryVariable.isExpression(text.value)
-      ? .unknown("Ansible evaluates the value at run time") : facts.flagValue(text)
+  private mutating func value(_ text: Located<String>, on host: String? = nil) -> Flag.Value {
+    substituted(text, for: host ?? controlPlane.first?.value ?? "").map { facts.flagValue($0) }
+      ?? .unknown("Ansible evaluates the value at run time")
   }
 
   private mutating func argument(_ key: DataNode, _ node: DataNode) -> Flag? {

@@ -32,11 +32,17 @@ extension KubesprayReader {
 
     // The cluster joins all of its groups, but those that are named as sizes are more likely alternatives.
     let joinsSizes = groups.controlPlane.contains { Self.sizeWords.contains(Self.lastWord(of: $0)) }
+    // So are groups of several hosts with different words for the role, such as `masters` and `control_plane`.
+    let roleWords = groups.controlPlane.filter { known([$0]).count > 1 }.compactMap { name in
+      RoleWords.controlPlane.first { RoleWords.mentions([$0], in: name) }
+    }
+    let joinsAlternatives = joinsSizes || Set(roleWords).count > 1 && !groups.areFromPlaybooks
     return inventory.groups.compactMap { group -> Rival? in
       let isInUse = groups.controlPlane.contains(group.name)
       guard
         isInUse
-          ? joinsSizes : InventoryGroups.suggestsControlPlaneVariant(group.name, in: inventory)
+          ? joinsAlternatives
+          : InventoryGroups.suggestsControlPlaneVariant(group.name, in: inventory)
       else { return nil }
 
       let hosts = known([group.name]).prefix(MachineLimit.most).map(\.value)
@@ -44,6 +50,20 @@ extension KubesprayReader {
         isInUse || couldBeControlPlane(group.name, hosts: Set(hosts))
       else { return nil }
       return Rival(.group(group.name, hosts: hosts), nodeCount: hosts.count, at: group.span)
+    }
+  }
+
+  /// A missing fact for each group whose other hosts may be control-plane nodes as well as workers.
+  var hybridGroups: [MissingFact] {
+    guard !groups.isDeclared, [.k3s, .other].contains(groups.tool) else { return [] }
+    return inventory.groups.filter { group in
+      RoleWords.mentions(RoleWords.hybrid, in: group.name)
+        && known([group.name]).contains { !controlPlaneNames.contains($0.value) }
+    }.map {
+      MissingFact(
+        about: "cluster", topic: .hybridRole,
+        message: "whether the hosts of group \(Visible.text($0.name)) run the control plane too",
+        span: $0.span)
     }
   }
 

@@ -84,10 +84,9 @@ extension KubesprayReader {
     guard !installed.isEmpty, installed.isSuperset(of: controlPlaneNames) else { return }
 
     if installed == controlPlaneNames {
-      guard let source = part.stated.countSource, let names = source.groups else { return }
-      part.stated.countSource?.caveats = []
-      let assumption = Assumption.installedOnGroups(names, areNamed: !groups.areFromPlaybooks)
-      return part.stated.guesses.append(Located(assumption, source.span))
+      guard groups.areFromPlaybooks, let source = part.stated.countSource, let names = source.groups
+      else { return }
+      return part.stated.guesses.append(Located(.installedOnGroups(names), source.span))
     }
 
     // A play outranks a group's name, unless a condition that was not evaluated may exclude the workers.

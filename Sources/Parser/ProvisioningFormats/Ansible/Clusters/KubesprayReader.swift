@@ -205,7 +205,7 @@ struct KubesprayReader {
     if let place = part.nodesStatedAt, [.k3s, .other].contains(groups.tool), !groups.isDeclared {
       let names = groups.controlPlane.filter { !inventory.hosts(of: $0).isEmpty }
       let variable = names.firstResult { [inventory] in inventory.roleVariableByGroup[$0] }
-      part.stated.countSource = .name(
+      part.stated.countSource = CountSource(
         variable.map { .inventoryVariable($0) } ?? .inventoryGroups(names), at: place)
     }
     let hosts = controlPlane.prefix(MachineLimit.most)

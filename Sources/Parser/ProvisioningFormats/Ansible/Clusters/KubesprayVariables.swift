@@ -20,7 +20,8 @@ extension KubesprayReader {
     return text
   }
 
-  private func substituted(_ text: Located<String>, for host: String) -> Located<String>? {
+  /// Returns a value with its plain variables replaced, or `nil` if it needs more.
+  func substituted(_ text: Located<String>, for host: String) -> Located<String>? {
     guard InventoryVariable.isExpression(text.value) else { return text }
     return PlainVariables(hosts: inventory.groupHosts, variable: variable)
       .substituting(text.value, for: host).map { Located($0, text.span) }
@@ -127,10 +128,25 @@ extension KubesprayReader {
     parts.flatMap(\.flagSets).filter { set in set.flags.contains { $0.valueSpan != set.anchor } }
   }
 
+  /// Returns a variable's text, with its references to plain variables resolved.
   private func text(of variable: InventoryVariable) -> MappedText {
-    switch variable.value {
-    case .node(let node): node.mappedText
-    case .text(let text): MappedText(facts.file, text.span.range)
+    let written =
+      switch variable.value {
+      case .node(let node): node.mappedText
+      case .text(let text): MappedText(facts.file, text.span.range)
+      }
+
+    var (text, offset) = (MappedText(anchor: written.anchor), 0)
+    while let start = ByteSearch.firstIndex(of: "{{", in: written.bytes, from: offset),
+      let end = ByteSearch.firstIndex(of: "}}", in: written.bytes, from: start).map({ $0 + 2 })
+    {
+      let reference = Located(written.string(start..<end), written.span(of: start..<end))
+      let value = substituted(reference, for: controlPlane.first?.value ?? "")
+      text.append(written.slice(offset..<(value == nil ? end : start)))
+      if let value { text.append(value.value.utf8, from: value.span) }
+      offset = end
     }
+    text.append(written.slice(offset..<written.count))
+    return text
   }
 }

@@ -147,7 +147,8 @@ package final class VariableFiles {
     if let header = Encryption.header(in: file.bytes) {
       missingFacts.append(
         MissingFact(
-          about: "cluster", fact: "variables", message: "\(file.path) is encrypted",
+          about: "cluster", fact: "variables", topic: .encryptedVariables,
+          message: "\(file.path) is encrypted",
           span: file.span(header)))
       return nil
     }

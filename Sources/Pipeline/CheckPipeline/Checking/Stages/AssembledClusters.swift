@@ -62,7 +62,10 @@ struct AssembledClusters {
     let incompleteClusters = assembly.incompleteClusters.filter { !MachineLimit.isExceeded(by: $0) }
     models = ClusterModels(
       // Flags each cluster that is only the unedited spec from `haplan init`.
-      clusters: clusters.map { StarterSpec.marking($0, files: files) },
+      clusters: clusters.map { cluster in
+        StarterSpec.marking(cluster, files: files)
+          .comparingDeclaredValues(with: unread.mentionsByCluster[cluster.name] ?? [], files: files)
+      },
       incompleteClusters: incompleteClusters)
   }
 

@@ -9,7 +9,7 @@ internal import SystemCalls
 /// that fail to start, so that every command treats them as down.
 struct CheckedStartup: Sendable {
   let models: ClusterModels
-  /// For each model, the `StartupFailures` rules that found nothing.
+  /// For each model, the rules that have run and found nothing.
   let silentRules: [[any Rule.Type]]
 
   /// Adds certificate expiry and etcd's disk quota to every model, and runs the startup rules on the
@@ -18,6 +18,7 @@ struct CheckedStartup: Sendable {
   /// - Parameter webhooks: The models of the webhooks that belong to no cluster, to which no policy applies.
   init(
     _ policy: AppliedPolicy, webhooks: [Cluster], problems: InputProblems, namedFiles: Set<FileID>,
+    samples: Set<FileID>,
     options: Options
   ) {
     let uncheckedModels = ClusterModels(
@@ -26,8 +27,11 @@ struct CheckedStartup: Sendable {
 
     // The model itself has no clock, so it needs the time at which to check its certificates.
     let time = options.asOf ?? System.secondsSince1970
+    // No cluster is known to run from an unrendered template.
+    let samples = problems.isUnrendered ? Set(policy.files.map(\.id)) : samples
     let clusters = uncheckedModels.all.map { cluster in
-      cluster.withUpkeepDependencies(at: time, isRequested: options.asOf != nil)
+      cluster.withUpkeepDependencies(at: time, isRequested: options.asOf != nil).doubting(
+        samples: samples)
     }
 
     // If every input is a template, no component reads them as they are, so the rules count as passed.
@@ -39,8 +43,7 @@ struct CheckedStartup: Sendable {
 
     let checker = StartupChecker(
       files: policy.files, namedFiles: namedFiles, settings: policy.settings,
-      misreadSpans: problems.all.compactMap(\.problem.misread),
-      comparesDesigns: options.comparesDesigns)
+      misreadSpans: problems.all.compactMap(\.problem.misread))
     let results = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
       checker.check(clusters[index])
     }
@@ -51,27 +54,16 @@ struct CheckedStartup: Sendable {
 
 /// Runs the rules that detect a component which fails to start.
 private struct StartupChecker: Sendable {
-  /// The outcome of the rules for one cluster.
-  private struct Outcome {
-    /// The invocations that reject their config.
-    let refused: [Invocation]
-    /// The rules that found nothing.
-    let silentRules: [any Rule.Type]
-    /// The findings that may keep a requirement from being proven.
-    var doubts: [FindingDoubt] = []
-  }
-
   let files: [SourceFile]
   let namedFiles: Set<FileID>
   let settings: RuleSettings
   /// The text that parses differently than its author intended.
   let misreadSpans: [Span]
-  let comparesDesigns: Bool
 
   /// Returns the cluster with its startup failures and doubts recorded, and the rules that found nothing.
   func check(_ cluster: Cluster) -> (cluster: Cluster, silentRules: [any Rule.Type]) {
     let outcome = runRules(on: cluster)
-    var checked = cluster.with(doubts: outcome.doubts)
+    var checked = cluster.adding(outcome.doubts)
     if !outcome.refused.isEmpty {
       // `supposed` is the same cluster with defaults for the missing facts. It has the same flags, so it
       // fails only if this one does, but its invocations are its own and must be marked again.
@@ -84,7 +76,7 @@ private struct StartupChecker: Sendable {
 
   /// Runs the startup rules on a cluster. A finding that is ignored, suppressed or about misread text
   /// does not count as a failure.
-  private func runRules(on cluster: Cluster) -> Outcome {
+  private func runRules(on cluster: Cluster) -> StartupFailures.Outcome {
     let view = ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
       namedFiles: namedFiles)
@@ -102,13 +94,17 @@ private struct StartupChecker: Sendable {
         || misreadSpans.contains { $0.overlaps(span) }
     }
 
-    let (refused, silentRules) = StartupFailures.check(view, isAccepted: isAccepted)
-    var outcome = Outcome(refused: refused, silentRules: silentRules)
+    return StartupFailures.check(view, isAccepted: isAccepted)
+  }
+}
 
-    // Doubts matter only to requirements, which in a comparison may come from another design.
-    if cluster.stated.requirements != nil || comparesDesigns {
-      outcome.doubts = FindingDoubts.all(in: view, skipping: silentRules, isAccepted: isAccepted)
-    }
-    return outcome
+extension Cluster {
+  /// Returns the cluster with a doubt about its findings in files that no cluster is known to run from.
+  func doubting(samples: Set<FileID>) -> Cluster {
+    // A spec is written for haplan, so it is not a guess even among examples.
+    let isSpec = formats.contains(.haplan) && !stated.isDescription
+    guard !isSpec, stated.declaration?.coversNodes != true, files.contains(where: samples.contains)
+    else { return self }
+    return adding([Doubt(aboutSampleAt: anchor, reach: .findings(.located(in: samples)))])
   }
 }

@@ -31,6 +31,51 @@ extension Cluster {
     return !(known.isEmpty ? [empty] : known).allSatisfy { has(value, for: setting, in: $0) }
   }
 
+  /// Returns the cluster with a conflict for each value in `.haplan.yaml` that a literal in the files contradicts.
+  func comparingDeclaredValues(with mentions: [SettingMention], files: [SourceFile]) -> Cluster {
+    guard let declaration = stated.declaration else { return self }
+    var stale = declaration.flags.flatMap { set in
+      set.flags.compactMap { conflict(with: $0, of: set, mentions: mentions, files: files) }
+    }
+
+    // The URL of a datastore may have a password.
+    if let declared = declaration.datastore, declared.value == "etcd",
+      !mentions.contains(where: { $0.setting == .clusterInit }),
+      let other = mentions.first(where: { $0.setting == .datastore && $0.value != nil })
+    {
+      stale.append(
+        Conflict(
+          .datastore, declared: declared, found: Located("an external datastore", other.span)))
+    }
+    return stale.isEmpty ? self : with(conflicts: conflicts + stale)
+  }
+
+  private func conflict(
+    with flag: Flag, of set: FlagSet, mentions: [SettingMention], files: [SourceFile]
+  ) -> Conflict? {
+    guard let setting = DecidingSetting(rawValue: flag.name), let declared = flag.text else {
+      return nil
+    }
+
+    // A script or a patch overrides the flags that were read, and may name the old value beside the new one.
+    let unread = mentions.filter { $0.setting == setting && $0.components.contains(set.component) }
+      .map { Located($0.value, $0.span) }
+    let read = flagSets.filter { $0.component == set.component }.compactMap { $0.flag(flag.name) }
+      .filter {
+        $0 != flag && ($0.text == nil || files[$0.valueSpan.file]?.text($0.valueSpan) == $0.text)
+      }
+      .map { Located($0.text, $0.valueSpan) }
+
+    let replica = Invocation(component: set.component, machine: nil, layers: [0], sets: [set])
+    let contradicting = (unread.isEmpty ? [read] : unread.grouped(by: \.span.file)).first {
+      values in
+      values.allSatisfy { $0.value.map { !has($0, for: setting, in: replica) } ?? false }
+    }
+    guard let found = contradicting?.last, let text = found.value else { return nil }
+    return Conflict(
+      setting, declared: Located(declared, flag.valueSpan), found: Located(text, found.span))
+  }
+
   /// Returns whether a command line has a value already, or would have it by default.
   private func has(_ value: String, for setting: DecidingSetting, in replica: Invocation) -> Bool {
     let stated = replica.flag(setting.flag)?.flag.text
@@ -54,5 +99,13 @@ extension Cluster {
       stated.otherDatastore != nil && !stated.usesSQLite || etcd.topology?.value == .external
     return [.k3s, .rke2].contains(managingTool) && !isRunning && !isExternal
       && stated.declaration?.datastore == nil
+  }
+}
+
+extension Conflict {
+  fileprivate init(_ setting: DecidingSetting, declared: Located<String>, found: Located<String>) {
+    self.init(fact: setting.title, first: declared, second: found, changesCount: false)
+    isDeclared = true
+    reach = setting.decidesOnlyFailover ? .takeover : .topology
   }
 }

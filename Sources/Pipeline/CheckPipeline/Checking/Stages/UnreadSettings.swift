@@ -12,6 +12,9 @@ package struct UnreadSettings {
   /// The unread settings, by the name of their cluster.
   private(set) var byCluster: [String: [UnreadSetting]] = [:]
 
+  /// The mentions that no fact came from, even if the user has stated the value.
+  private(set) var mentionsByCluster: [String: [SettingMention]] = [:]
+
   private let clusters: [Cluster]
   private let files: [SourceFile]
   /// For each cluster, its files and those that were read with them.
@@ -72,11 +75,12 @@ package struct UnreadSettings {
   }
 
   private mutating func add(_ mention: SettingMention, to cluster: Cluster, isParsed: Bool) {
-    let place = "\(Visible.text(files[mention.span.file]?.path ?? "")):\(mention.line)"
+    guard let file = files[mention.span.file] else { return }
+    mentionsByCluster[cluster.name, default: []].append(mention)
     for component in mention.components
     where cluster.mayBeChanged(by: mention, of: component, isParsed: isParsed) {
       byCluster[cluster.name, default: []].append(
-        UnreadSetting(mention.setting, of: component, at: mention.span, place: place))
+        UnreadSetting(mention.setting, of: component, at: mention.span, in: file))
     }
   }
 
