@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Syntax
 
 // An unread setting and a statement in `.haplan.yaml` both take the place of what the documents say.
@@ -78,7 +78,8 @@ extension ClusterBuilder {
         guard let (flag, layer) = invocation.flag(setting.flag), flag.text == nil,
           !overridingLayers.contains(layer),
           !reported.contains(where: flag.entrySpan.overlaps),
-          let source = file(flag.valueSpan.file), source.origin == nil
+          let source = file(flag.valueSpan.file), source.origin == nil,
+          source.text(flag.valueSpan) != Flag.Value.unstatedText
         else { continue }
         unknown.append(
           UnreadSetting(setting, of: invocation.component, at: flag.valueSpan, in: source))
@@ -114,4 +115,9 @@ extension FlagSet {
     self.init(
       component: component, flags: flags, style: .derived, anchor: unknown[0].span, format: format)
   }
+}
+
+extension Flag.Value {
+  /// The text that `convert` writes for a value that no file gives. Unlike a variable, it is no cause for a doubt.
+  package static let unstatedText = "<unknown>"
 }

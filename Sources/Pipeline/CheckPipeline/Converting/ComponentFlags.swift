@@ -1,3 +1,4 @@
+internal import ClusterAssembly
 package import ClusterModel
 internal import FaultTolerance
 internal import FormatSupport
@@ -11,7 +12,7 @@ package struct ComponentFlags: Sendable {
   package typealias List = [(key: String, value: String)]
 
   /// The placeholder for an unknown value.
-  package static let unknown = "<unknown>"
+  package static let unknown = Flag.Value.unstatedText
 
   package var shared: [Component: List] = [:]
   /// The other flags, by machine name.
