@@ -279,16 +279,17 @@ package struct Topics: Sendable {
                    are notes or are not reported.
         standard   For highly available clusters.
         prod       Like standard, but some notes and warnings are more severe.
-        auto       The default: standard, unless the cluster is one of these labs:
+        auto       The default: lab for kind and k3d, standard for several nodes, and
+                   for one node:
 
-        - a kind cluster, because all nodes share one machine
-        - a spec or description with one node, and an `environment` other than
-          production
-        - any other input with one node
-        - config without a node count, an endpoint or a joining node
+        one node in            named prod   named dev   any other name
+        a spec or description  standard     lab         standard
+        an installer's config  standard     lab         lab
 
-      Except with kind, several etcd members, load balancer backends or holders of a
-      virtual IP rule out a lab, and so does a survive requirement.
+      The name is `environment`, or else the cluster's own, but never the checkout's.
+      `pre-prod`, `staging`, `test` and `lab` count as dev. Config without a node
+      count, an endpoint or a joining node counts as one node. Several etcd members,
+      backends or VIP holders rule out a lab, and so does a survive requirement.
 
       The first of these that is set applies:
 

@@ -17,6 +17,8 @@ package struct Assembly {
     package var controlPlanes: AssumedMachines?
     /// The name of the current directory.
     package var currentDirectory = "."
+    /// The names of the directories that hold the input's checkouts, which say nothing about a cluster.
+    package var checkouts: Set<String> = []
     /// The scanned files that no format recognized.
     package var otherFiles: [SourceFile] = []
     package var attachments: [Attachment] = []
@@ -64,7 +66,7 @@ package struct Assembly {
     let candidates = removingUnrelated(resolved, options, file).sorted {
       ($0.documents[0].part.anchor, $0.path) < ($1.documents[0].part.anchor, $1.path)
     }
-    let names = ClusterNames.of(candidates)
+    let names = ClusterNames.of(candidates, checkouts: options.checkouts)
     var groups = Self.groups(of: candidates, named: names, options, file)
     let sources = options.attachments.withRelevantObjects
     if !sources.isEmpty {

@@ -98,6 +98,7 @@ extension Formats {
       if let rejection = MachineLimit.rejection(of: result.parts) { return rejection }
     }
 
+    result.markUnfamiliarSettings()
     for index in result.parts.indices {
       ConfigurationVersions.mark(filesOf: &result.parts[index], besides: input)
       result.parts[index].markKubelet(besides: input)

@@ -185,8 +185,8 @@ enum KeepalivedFixtures {
       + "vrrp_instance V {\n virtual_router_id 1\n virtual_ipaddress {\n 10.0.0.4\n }\n"
       + " track_script {\n nosuch\n }\n}\n"
     let instance = try instance(text)
-    #expect(!instance.tracksService && instance.scripts.isEmpty)
-    #expect(try self.instance("include more.conf\n" + text).tracksService)
+    #expect(!instance.mayNoticeProxyFailure && instance.scripts.isEmpty)
+    #expect(try self.instance("include more.conf\n" + text).mayNoticeProxyFailure)
   }
 
   @Test func `variables defined in the file are expanded`() throws {
@@ -200,7 +200,7 @@ enum KeepalivedFixtures {
     let instance = try instance(
       "vrrp_instance V {\n virtual_router_id 1\n virtual_ipaddress {\n 10.0.0.4\n }\n"
         + " track_script {\n chk\n }\n}\n")
-    #expect(instance.tracksService)
+    #expect(instance.mayNoticeProxyFailure)
     #expect(instance.scripts.first?.weight.value == nil)
   }
 

@@ -124,8 +124,8 @@ import Testing
       "two zones", spec: placed(in: "zone", "a", "a", "b"), exits: 1,
       says: "error[two-zone-control-plane]"),
     Row(
-      "one rack", spec: placed(in: "rack", "a", "a", "a"), exits: 1,
-      says: "error[single-point-of-failure]"),
+      "one rack", spec: placed(in: "rack", "a", "a", "a"), exits: 0,
+      says: "warning[single-point-of-failure]"),
     Row(
       "one hypervisor", spec: placed(in: "hypervisor", "a", "a", "a"), exits: 1,
       says: "error[single-point-of-failure]"),

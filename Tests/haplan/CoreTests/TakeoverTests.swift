@@ -112,14 +112,18 @@ import Testing
       text: "limit is \(limit), because the renew deadline must outlast \(stall)")
   }
 
-  @Test(arguments: [("controllerTakeover: 10s", true), ("survive: [2 nodes]", false)])
-  func `a slow takeover does not make a single zone a fault`(requirement: String, isAccepted: Bool)
+  @Test(arguments: [
+    ("controllerTakeover: 10s", DomainRisk.singleDomain), ("survive: [2 nodes]", .assumed),
+  ])
+  func `another unmet requirement does not make a single zone a fault`(
+    requirement: String, risk: DomainRisk
+  )
     throws
   {
     let checked = try Checked(
       "controlPlane: {zones: {a: 3}}", Self.etcd, "requirements: {\(requirement)}")
     #expect(checked.assessment.requirements.map(\.status) == [.notMet])
-    #expect(checked.assessment.acceptsSingleDomain(at: "zone") == isAccepted)
+    #expect(checked.assessment.domainRisk(at: "zone") == risk)
   }
 
   /// On average, the last renewal is half a retry period old, and each of the two polls is 0.8375 periods away.

@@ -68,10 +68,7 @@ extension Assessment {
   /// that the summary would report, and to have an odd number of etcd members.
   package var implicitGoals: ImprovementGoals? {
     let required = requirementGoals
-    let levels = levelsWithSinglePointOfFailure.filter { level in
-      required == nil || !intendsSingleDomain(at: level)
-    }
-    let unmet = (required?.unmet ?? []) + singleFailureGoals(at: levels)
+    let unmet = (required?.unmet ?? []) + singleFailureGoals(at: levelsWithSinglePointOfFailure)
     guard required != nil || !unmet.isEmpty || cluster.needsOddMemberCount(cluster.etcd) else {
       return nil
     }
@@ -114,11 +111,12 @@ extension Assessment {
     }
   }
 
-  /// The failure-domain types with a single point of failure that no setting causes, the main one first.
+  /// The failure-domain types with a single point of failure that no setting causes, the main one first. No fix
+  /// invents more zones for a cluster that has only one.
   package var levelsWithSinglePointOfFailure: [String] {
     let main = cluster.mainLevel
     return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main })
-      .filter((corrected ?? self).hasFatalDomain)
+      .filter { (corrected ?? self).hasFatalDomain(at: $0) && domainRisk(at: $0) != .singleDomain }
   }
 
   /// Returns the goals of a cluster without requirements: to survive as many machine and `level`

@@ -1,5 +1,5 @@
-internal import ClusterModel
-internal import Syntax
+package import ClusterModel
+package import Syntax
 
 /// The doubts that need no evaluation of failures. Only these can reach a finding.
 extension Cluster {
@@ -11,7 +11,18 @@ extension Cluster {
     doubts += (counts + stated.guesses.map(\.value) + datastoreAssumptions).compactMap {
       Doubt($0, in: self)
     }
+    doubts += possibleEtcdProxies.map {
+      Doubt(
+        .etcdProxy, reach: [.headline, .topology], "\($0.value) is not an etcd member",
+        need: .edit("list the members' client URLs as the etcd endpoints"), at: $0.span)
+    }
     return doubts + overrideDoubts + settingDoubts + stated.raisedDoubts + madeUpDoubts
+  }
+
+  /// The etcd endpoints that are not members, and that work only if a proxy listens there.
+  package var possibleEtcdProxies: [Located<String>] {
+    (apiServers + [commonAPIServer].compactMap(\.self)).compactMap(\.servers.endpoints.first)
+      .filter { $0.doubt == .possibleProxy }.map(\.text).uniqued(by: \.span)
   }
 
   /// Whether `.haplan.yaml` gives or confirms the control-plane nodes. The defaults of a spec then apply.

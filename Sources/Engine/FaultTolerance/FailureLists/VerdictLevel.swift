@@ -27,7 +27,7 @@ extension Assessment {
     guard cluster.isControlPlaneComplete else { return .open }
 
     let hasSinglePoint = tolerance(against: .machine).hasSinglePointOfFailure
-    if hasSinglePoint || cluster.levels.contains(where: hasFatalDomain) { return .fatal }
+    if hasSinglePoint || hasFaultyDomain { return .fatal }
 
     return hasProvenTolerance && doubts.first(reaching: .headline) == nil ? .sound : .open
   }
@@ -44,82 +44,15 @@ extension Assessment {
     guard cluster.isControlPlaneComplete, !cluster.hasSupposed,
       status(of: .controlPlane).reason != nil
     else { return false }
-    return !SinglePoints(self).machines.isEmpty || cluster.levels.contains(where: hasFatalDomain)
+    return !SinglePoints(self).machines.isEmpty || hasFaultyDomain
   }
 
   /// Whether failure domains matter to the owner, but the tolerance for the main type is not proven.
   private var isDomainToleranceOpen: Bool {
     guard let level = cluster.mainLevel else { return cluster.mentionsFailureDomains }
-    return tolerance(against: .domain(level)).proven == nil && !acceptsSingleDomain(at: level)
+    return tolerance(against: .domain(level)).proven == nil && domainRisk(at: level) != .assumed
   }
 
-  /// Returns whether a failure domain of this type is a single point of failure that its owner has not
-  /// accepted. The only domain of a secondary type is trivially one, so it does not count.
-  package func hasFatalDomain(at level: String) -> Bool {
-    guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { return false }
-
-    let isFatal =
-      status(of: .controlPlane) == .works
-      ? row.tolerance.hasSinglePointOfFailure
-      : singlePointsOfFailure(of: .controlPlane).certain.contains {
-        $0.failureClass == .domain(level)
-      }
-    guard isFatal else { return false }
-
-    let isTrivial = level != cluster.mainLevel && row.total <= 1
-    return !isTrivial && !acceptsSingleDomain(at: level)
-  }
-
-  /// Returns whether the cluster is in one failure domain of this type by design, and is a lab or
-  /// breaks none of its requirements.
-  package func acceptsSingleDomain(at level: String) -> Bool {
-    if isOnlyRegion(level) { return true }
-    guard intendsSingleDomain(at: level) else { return false }
-
-    // A slow takeover is fixed by timings alone, and that fix must not change which domains are wanted.
-    let unmet = requirements.filter { $0.status == .notMet && $0.slowComponents.isEmpty }
-    return statedProfile == .lab || unmet.isEmpty
-  }
-
-  /// Returns whether the cluster is in one failure domain of this type by design: it is a lab, or it has
-  /// requirements that do not name the type. The `prod` profile never accepts that, or one zone would
-  /// pass where two fail.
-  package func intendsSingleDomain(at level: String) -> Bool {
-    if isOnlyRegion(level) { return true }
-    if statedProfile == .prod { return false }
-
-    let isLab = statedProfile == .lab
-    guard isLab || cluster.stated.requirements != nil else { return false }
-
-    let isInOneDomain = elements(of: .domain(level)).count == 1
-    guard isInOneDomain, !cluster.requiredLevels.contains(level) else { return false }
-
-    // An empty `requirements` section shows no intent.
-    return isLab || !requirements.isEmpty
-  }
-
-  /// Returns whether the machines have one region as their main failure domain, and no requirement asks
-  /// for more. That is the normal design, because etcd needs low latency between its members.
-  private func isOnlyRegion(_ level: String) -> Bool {
-    level == "region" && level == cluster.mainLevel && elements(of: .domain(level)).count == 1
-      && !cluster.requiredLevels.contains(level)
-  }
-
-  private var statedProfile: Profile? {
-    cluster.stated.selectedProfile ?? cluster.stated.profile?.value
-  }
-
-  /// The failure domains that hold the whole control plane, and that the verdict assumes to stay up.
-  /// For the main type, the owner must have accepted that.
-  package var enclosingDomains: [Element] {
-    cluster.levels.compactMap { level in
-      if level == cluster.mainLevel, !acceptsSingleDomain(at: level) { return nil }
-
-      let domains = elements(of: .domain(level))
-      let isFatal = tolerance(against: .domain(level)).hasSinglePointOfFailure
-      return domains.count == 1 && isFatal ? domains[0] : nil
-    }
-  }
 }
 
 extension Cluster {

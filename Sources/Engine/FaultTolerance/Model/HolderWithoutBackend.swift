@@ -99,14 +99,14 @@ extension Cluster {
 
   /// Returns the peers that take the VIP from a healthy load balancer, or `nil` if a priority is unknown.
   fileprivate func rivals(outranking index: Int, among indices: [Int]) -> [Int]? {
-    guard let own = vrrpHold(of: balancers[index]), let priority = own.priority else { return nil }
+    guard let own = vrrpCandidate(of: balancers[index]) else { return nil }
 
-    let peers = indices.compactMap { peer in
-      vrrpHold(of: balancers[peer]).map { (index: peer, hold: $0) }
+    let peers = indices.compactMap { peer -> (index: Int, instance: VRRPInstance)? in
+      let candidate = vrrpCandidate(of: balancers[peer])
+      return candidate.flatMap { $0.address == own.address ? (peer, $0.instance) : nil }
     }
-    .filter { $0.hold.address == own.address }
-    guard peers.allSatisfy({ $0.hold.priority != nil }) else { return nil }
-    return peers.filter { $0.hold.preempts && $0.hold.priority ?? 0 > priority }.map(\.index)
+    guard peers.allSatisfy({ $0.instance.healthyPriority.value != nil }) else { return nil }
+    return peers.filter { $0.instance.preempts && $0.instance.outranks(own.instance) }.map(\.index)
   }
 }
 

@@ -6,11 +6,12 @@ internal import Syntax
 private struct VRRPCandidate {
   /// The index in `Cluster.balancers`.
   let balancer: Int
-  let hold: VRRPHold
+  let address: String
+  let instance: VRRPInstance
 
   /// Returns whether `other` is another load balancer that can hold the same VIP.
   func competes(with other: VRRPCandidate) -> Bool {
-    other.balancer != balancer && other.hold.address == hold.address
+    other.balancer != balancer && other.address == address
   }
 }
 
@@ -25,8 +26,9 @@ extension SystemModel {
     // keepalived elects it by VRRP priority, so the outcome depends on the other candidates.
     var candidates: [VRRPCandidate] = []
     for balancer in balancers {
-      guard let hold = cluster.vrrpHold(of: cluster.balancers[balancer]) else { continue }
-      candidates.append(VRRPCandidate(balancer: balancer, hold: hold))
+      guard let own = cluster.vrrpCandidate(of: cluster.balancers[balancer]) else { continue }
+      candidates.append(
+        VRRPCandidate(balancer: balancer, address: own.address, instance: own.instance))
     }
     for holder in candidates where !cannotHoldVIP(holder.balancer) {
       let condition =
@@ -43,7 +45,7 @@ extension SystemModel {
   private func strandedProxyVIP(on holder: VRRPCandidate, among candidates: [VRRPCandidate])
     -> Formula?
   {
-    guard holder.hold.onProxyFailure != .givesUp else { return nil }
+    guard holder.instance.onProxyFailure != .releases else { return nil }
 
     // The holder keeps the VIP only if every peer that would take it is out of the election.
     var rivalsOut: [Formula] = []
@@ -51,11 +53,11 @@ extension SystemModel {
       // The machine that was seen with the VIP outranks the one that the priorities suggest.
       let hasAlreadyTakenOver =
         isGone(balancer: holder.balancer) && cluster.isSeenWithVIP(cluster.balancers[peer.balancer])
-      guard holder.hold.yields(to: peer.hold) || hasAlreadyTakenOver else { continue }
+      guard holder.instance.yields(to: peer.instance) || hasAlreadyTakenOver else { continue }
 
       // A peer whose own proxy is down cannot take over if the holder then still outranks it.
       // Any other peer is out only when its machine is down.
-      let needsWorkingProxy = holder.hold.winsVIP(peer.hold)
+      let needsWorkingProxy = holder.instance.winsVIP(over: peer.instance)
       rivalsOut.append(
         needsWorkingProxy ? balancersDown[peer.balancer] : balancerHostsDown[peer.balancer])
     }
@@ -77,15 +79,16 @@ extension SystemModel {
     // The VIP can stay if no track script notices, or if the script only lowers the priority.
     // Without a proxy, the holder's only backend is its own API server.
     let ignoresAPIServer = cluster.balancers[holder.balancer].vrrpIgnoresAPIServer
-    let staysInElection = ignoresAPIServer || holder.hold.onProxyFailure != .givesUp
+    let staysInElection = ignoresAPIServer || holder.instance.onProxyFailure != .releases
     guard staysInElection, let localServer = backends[holder.balancer].first else { return nil }
 
     // The holder keeps the VIP only if every peer that would take it is out of the election.
     var rivalsOut: [Formula] = []
     for peer in candidates where holder.competes(with: peer) {
       // If no script notices, no priority drops. An unknown priority is assumed not to win.
-      let hasHigherPriority = (peer.hold.priority ?? 0) > (holder.hold.priority ?? .max)
-      let winsElection = ignoresAPIServer ? hasHigherPriority : holder.hold.yields(to: peer.hold)
+      let hasHigherPriority = peer.instance.outranks(holder.instance)
+      let winsElection =
+        ignoresAPIServer ? hasHigherPriority : holder.instance.yields(to: peer.instance)
       guard winsElection || cluster.isSeenWithVIP(cluster.balancers[peer.balancer]) else {
         continue
       }

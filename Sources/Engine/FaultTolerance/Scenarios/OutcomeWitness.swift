@@ -197,9 +197,9 @@ extension ScenarioState {
     let down = balancers.filter { !isUp(balancer: $0) }
     return (down + balancers).firstResult { index in
       let balancer = cluster.balancers[index]
-      let vrrpHold = cluster.vrrpHold(of: balancer)
-      return vrrpHold?.onProxyFailure == .givesUp
-        ? nil : vrrpHold.map { (balancer.name, $0.address) }
+      return cluster.vrrpCandidate(of: balancer).flatMap {
+        $0.instance.onProxyFailure == .releases ? nil : (balancer.name, $0.address)
+      }
     }
   }
 

@@ -84,7 +84,7 @@ extension Assessment {
     let instances = vipInstances
     if instances.isEmpty { return vipFailover }
 
-    let scripts = instances.flatMap(\.scripts)
+    let scripts = instances.flatMap(\.decidingScripts)
     let detectionMilliseconds = scripts.compactMap(\.detection)
     guard detectionMilliseconds.count == scripts.count,
       let slowestDetection = detectionMilliseconds.max(),

@@ -131,6 +131,7 @@ package enum Catalog {
     SchedulerConfigFlagConflict.self,
     ServersJoinNobody.self,
     ServiceAccountKeysDiffer.self,
+    SettingUnrecognized.self,
     SinglePointOfFailure.self,
     TwoZoneControlPlane.self,
     UnitCommandEndsEarly.self,

@@ -44,6 +44,10 @@ package struct Grade: Hashable, Sendable {
   package static let alwaysWarning = Grade(lab: .warning, standard: .warning, prod: .warning)
   /// A warning that is not reported in the `lab` profile.
   package static let warningExceptInLab = Grade(lab: nil, standard: .warning, prod: .warning)
+  /// The grade for a failure domain whose loss the cluster's own requirements leave out.
+  static let unrequiredDomain = warningExceptInLab.only(
+    "the cluster's own `survive` requirements omit the failure-domain type")
+
   /// A warning in `prod` and a note in `standard`; not reported in `lab`.
   package static let warningInProd = Grade(lab: nil, standard: .note, prod: .warning)
   /// A note that is not reported in the `lab` profile.

@@ -5,10 +5,12 @@ import Syntax
 package enum ProfileChoice {
   /// The reason why `auto` selects the `lab` profile.
   package enum LabReason: Hashable, Sendable {
-    /// All nodes of a kind cluster are containers on one machine.
-    case kind
-    /// A spec or a description with one node names this environment, which is not production.
+    /// All nodes of this tool, kind or k3d, are containers on one machine.
+    case containers(tool: String)
+    /// The cluster has one node, and this environment is not production.
     case environment(String)
+    /// The cluster has one node, and is named after an environment that is not production.
+    case name
     /// An installer's config, or a list of nodes, has one control-plane node.
     case singleNode
     /// No file gives the number of nodes, and nothing suggests a second one.
@@ -22,8 +24,8 @@ package enum ProfileChoice {
 
   /// Returns why `auto` makes the cluster a lab, or `nil` if it selects `standard`.
   package static func labReason(for cluster: Cluster) -> LabReason? {
-    if cluster.formats.contains(.kind) { return .kind }
-    if intendsHighAvailability(cluster) { return nil }
+    if let tool = cluster.containerTool { return .containers(tool: tool) }
+    if intendsHighAvailability(cluster) || isNamedProduction(cluster) == true { return nil }
 
     guard cluster.isControlPlaneComplete else {
       let joinsServer = cluster.stated.starts.contains {
@@ -35,12 +37,18 @@ package enum ProfileChoice {
 
     // One node is an installer's default, whereas the author of a spec has to choose a lab.
     guard cluster.spec(stating: cluster.controlPlaneStatedAt) != nil else { return .singleNode }
-    guard let environment = cluster.stated.environment?.value,
-      !Environment.all(in: environment).contains(.production)
-    else {
-      return nil
-    }
-    return .environment(environment)
+    guard isNamedProduction(cluster) == false else { return nil }
+
+    let environment = cluster.stated.environment?.value
+    return environment.flatMap { Environment.isProduction($0) == nil ? nil : .environment($0) }
+      ?? .name
+  }
+
+  /// Returns what the cluster's `environment`, or else its name, says; `nil` if neither says anything.
+  package static func isNamedProduction(_ cluster: Cluster) -> Bool? {
+    let name = cluster.identity.isOfCheckout ? nil : cluster.identity.own
+    return [cluster.stated.environment?.value, name].compactMap(\.self).firstResult(
+      Environment.isProduction)
   }
 
   /// Returns whether the cluster has several API servers, voting etcd members, load balancer backends or
@@ -61,4 +69,12 @@ package enum ProfileChoice {
     return backends.filter { !$0.fact.isBootstrap }.count >= 2
   }
 
+}
+
+extension Cluster {
+  /// The name of the tool, if it runs every node as a container on one machine.
+  package var containerTool: String? {
+    if formats.contains(.kind) { return Installer.kind.name }
+    return installer.flatMap { $0.isThrowaway ? $0.name : nil }
+  }
 }

@@ -17,7 +17,7 @@ package enum StartupFailures {
   package static let rules: [any Rule.Type] =
     Catalog.rules.filter { $0.about.stopsComponent } + [
       ConflictingFacts.self, DescriptionKeyUnread.self, DuplicateHostIdentity.self,
-      FailureDomainLookalike.self,
+      FailureDomainLookalike.self, KeepalivedScriptMissing.self,
     ]
 
   /// Runs the rules. Suppressed findings are treated as false positives, because a patched component may

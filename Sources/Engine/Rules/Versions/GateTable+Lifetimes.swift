@@ -5,9 +5,9 @@ extension GateTable {
     -: APIResponseCompression APIServerIdentity AllAlpha AllBeta CPUManagerPolicyAlphaOptions
     -: CPUManagerPolicyBetaOptions CPUManagerPolicyOptions CSIVolumeHealth CustomCPUCFSQuotaPeriod
     -: ExecProbeTimeout GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority HPAScaleToZero
-    -: KubeletInUserNamespace LocalStorageCapacityIsolationFSQuotaMonitoring LogarithmicScaleDown
-    -: MemoryQoS NodeSwap OpenAPIEnums PodAndContainerStatsFromCRI PodDeletionCost ProcMountType
-    -: QOSReserved RecoverVolumeExpansionFailure RotateKubeletServerCertificate StorageVersionAPI
+    -: KubeletInUserNamespace LocalStorageCapacityIsolationFSQuotaMonitoring MemoryQoS NodeSwap
+    -: OpenAPIEnums PodAndContainerStatsFromCRI PodDeletionCost ProcMountType QOSReserved
+    -: RecoverVolumeExpansionFailure RotateKubeletServerCertificate StorageVersionAPI
     -: StorageVersionHash WinDSR WinOverlay
     1.24-: ContextualLogging MaxUnavailableStatefulSet
     1.25-: ContainerCheckpoint KubeletTracing LoggingAlphaOptions LoggingBetaOptions
@@ -19,22 +19,20 @@ extension GateTable {
     1.27-: CloudControllerManagerWebhook ClusterTrustBundle InPlacePodVerticalScaling
     1.27-: KubeletPodResourcesDynamicResources KubeletPodResourcesGet MultiCIDRServiceAllocator
     1.27-: NodeLogQuery WatchList
-    1.28-: CRDValidationRatcheting JobBackoffLimitPerIndex JobPodReplacementPolicy KMSv1
-    1.28-: KubeletCgroupDriverFromCRI PodReadyToStartContainersCondition SchedulerQueueingHints
-    1.28-: SeparateCacheWatchRPC StructuredAuthenticationConfiguration
+    1.28-: CRDValidationRatcheting KMSv1 KubeletCgroupDriverFromCRI
+    1.28-: PodReadyToStartContainersCondition SeparateCacheWatchRPC
     1.28-: UnknownVersionInteroperabilityProxy UserNamespacesSupport
     1.29-: ClusterTrustBundleProjection DisableNodeKubeProxyVersion ImageMaximumGCAge
     1.29-: KubeletSeparateDiskGC MatchLabelKeysInPodAffinity NFTablesProxyMode
-    1.29-: PodLifecycleSleepAction RuntimeClassInImageCriApi SeparateTaintEvictionController
-    1.29-: ServiceAccountTokenJTI ServiceAccountTokenNodeBinding
-    1.29-: ServiceAccountTokenNodeBindingValidation ServiceAccountTokenPodNodeInfo
-    1.29-: TranslateStreamCloseWebsocketRequests VolumeAttributesClass
+    1.29-: RuntimeClassInImageCriApi SeparateTaintEvictionController ServiceAccountTokenJTI
+    1.29-: ServiceAccountTokenNodeBinding ServiceAccountTokenNodeBindingValidation
+    1.29-: ServiceAccountTokenPodNodeInfo TranslateStreamCloseWebsocketRequests
+    1.29-: VolumeAttributesClass
     1.30-: APIServingWithRoutine CustomResourceFieldSelectors InformerResourceVersion JobManagedBy
-    1.30-: JobSuccessPolicy MutatingAdmissionPolicy PortForwardWebsockets RecursiveReadOnlyMounts
+    1.30-: MutatingAdmissionPolicy PortForwardWebsockets RecursiveReadOnlyMounts
     1.30-: RelaxedEnvironmentVariableValidation SELinuxMount StorageNamespaceIndex
     1.30-: StorageVersionMigrator WatchListClient
     1.31-: AllowDNSOnlyNodeCSR AllowInsecureKubeletCertificateSigningRequests
-    1.31-: AnonymousAuthConfigurableEndpoints AuthorizeNodeWithSelectors AuthorizeWithSelectors
     1.31-: ConcurrentWatchObjectDecode CoordinatedLeaderElection DisableAllocatorDualWrite
     1.31-: ImageVolume ReloadKubeletServerCertificateFile ResourceHealthStatus
     1.31-: SupplementalGroupsPolicy WatchCacheInitializationPostStartHook
@@ -42,10 +40,10 @@ extension GateTable {
     1.32-: CBORServingAndStorage ClientsAllowCBOR ClientsPreferCBOR ComponentFlagz ComponentStatusz
     1.32-: DRAAdminAccess DRAResourceClaimDeviceStatus ExternalServiceAccountTokenSigner
     1.32-: InPlacePodVerticalScalingExclusiveCPUs KubeletCrashLoopBackOffMax KubeletFineGrainedAuthz
-    1.32-: KubeletRegistrationGetOnExistsOnly PodLevelResources PodLifecycleSleepActionAllowZero
-    1.32-: PodLogsQuerySplitStreams RemoteRequestHeaderUID SELinuxChangePolicy
-    1.32-: SchedulerAsyncPreemption ServiceAccountNodeAudienceRestriction SystemdWatchdog
-    1.32-: WindowsCPUAndMemoryAffinity WindowsGracefulNodeShutdown
+    1.32-: KubeletRegistrationGetOnExistsOnly PodLevelResources PodLogsQuerySplitStreams
+    1.32-: RemoteRequestHeaderUID SELinuxChangePolicy SchedulerAsyncPreemption
+    1.32-: ServiceAccountNodeAudienceRestriction SystemdWatchdog WindowsCPUAndMemoryAffinity
+    1.32-: WindowsGracefulNodeShutdown
     1.33-: AggregatedDiscoveryRemoveBetaType AllowParsingUserUIDFromCertAuth ContainerStopSignals
     1.33-: DRADeviceTaints DRAPartitionableDevices DRAPrioritizedList DeclarativeValidation
     1.33-: DeclarativeValidationTakeover DeploymentReplicaSetTerminatingReplicas
@@ -92,7 +90,7 @@ extension GateTable {
     1.37-: EvictionRequestAPI ExcludeAdmissionWebhookVirtualResources GRPCContainerProbeTLS
     1.37-: H2CContainerProbe HPAGeneration HPAOptimizedSelectorStore HugepageAwareEviction
     1.37-: InPlacePodVerticalScalingMemoryBackedVolumes InPlacePodVerticalScalingSchedulerPreemption
-    1.37-: InterPodAffinityHostnameFastPath KubeProxyNFTablesLocalhostNodePorts
+    1.37-: InterPodAffinityHostnameFastPath KubeProxyIPVS KubeProxyNFTablesLocalhostNodePorts
     1.37-: KubeletAllocatedPodsEndpoint NFTablesNetlink NodeControllerLeaseCircuitBreaker
     1.37-: NodeLifecycleConditions PodGroupPreemptionPolicy PodLevelResourcesFixDefaulting
     1.37-: PodLevelResourcesFixKubeletQOSClass SchedulerPreQueueingHints
@@ -184,12 +182,15 @@ extension GateTable {
     1.29-1.36: StructuredAuthorizationConfiguration
     1.30-1.36: ServiceTrafficDistribution
     1.32-1.36: InPlacePodVerticalScalingAllocatedStatus
-    -1.37: APIServerTracing AnyVolumeDataSource
-    1.28-1.37: ConsistentListFromCache SidecarContainers
-    1.29-1.37: StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf
-    1.30-1.37: OrderedNamespaceDeletion RetryGenerateName
+    -1.37: APIServerTracing AnyVolumeDataSource LogarithmicScaleDown
+    1.28-1.37: ConsistentListFromCache JobBackoffLimitPerIndex JobPodReplacementPolicy
+    1.28-1.37: SchedulerQueueingHints SidecarContainers StructuredAuthenticationConfiguration
+    1.29-1.37: PodLifecycleSleepAction StreamingCollectionEncodingToJSON
+    1.29-1.37: StreamingCollectionEncodingToProtobuf
+    1.30-1.37: JobSuccessPolicy OrderedNamespaceDeletion RetryGenerateName
+    1.31-1.37: AnonymousAuthConfigurableEndpoints AuthorizeNodeWithSelectors AuthorizeWithSelectors
     1.31-1.37: ResilientWatchCacheInitialization
-    1.32-1.37: BtreeWatchCache RelaxedDNSSearchValidation
+    1.32-1.37: BtreeWatchCache PodLifecycleSleepActionAllowZero RelaxedDNSSearchValidation
     1.34-1.37: PreventStaticPodAPIReferences
     1.35-1.37: GangScheduling
     1.36-1.37: WorkloadAwarePreemption
@@ -286,6 +287,10 @@ extension GateTable {
     true 1.36-: SELinuxMountReadWriteOncePod TopologyManagerPolicyOptions UserNamespacesSupport
     true 1.36-: VolumeAttributesClass
     false 1.37-: DeclarativeValidationTakeover
-    true 1.37-: DRAPrioritizedList HostnameOverride WatchCacheInitializationPostStartHook
+    true 1.37-: DRAExtendedResource DRAPrioritizedList DRAResourceClaimDeviceStatus
+    true 1.37-: DisableCPUQuotaWithExclusiveCPUs HPAConfigurableTolerance HostnameOverride
+    true 1.37-: InPlacePodVerticalScalingInitContainers NodeDeclaredFeatures PLEGOnDemandRelist
+    true 1.37-: PodReadyToStartContainersCondition RelaxedServiceNameValidation
+    true 1.37-: WatchCacheInitializationPostStartHook
     """
 }

@@ -24,6 +24,8 @@ public struct Doubt: Sendable {
     /// The VIP may stay on this machine if all of its backends are down.
     case vipHolder(String)
     case vrrpPriority
+    /// The only etcd endpoint is not a member, and may be a proxy.
+    case etcdProxy
 
     /// No file says where this dependency runs.
     case dependencyPlacement(String)

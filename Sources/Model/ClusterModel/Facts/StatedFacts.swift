@@ -9,6 +9,8 @@ public struct StatedFacts: Sendable {
   public var profile: Located<Profile?>?
   /// The profile that `--profile` or `.haplan.yaml` selects in place of `profile`.
   public var selectedProfile: Profile?
+  /// Whether only a policy for many clusters says which failures to survive.
+  public var hasOnlyPolicyFailures = false
   /// The environment that a spec or a description names, such as `dev`.
   @Boxed public var environment: Located<String>?
   /// The number of worker nodes.

@@ -30,6 +30,8 @@ public struct TextMark: Sendable, Hashable {
     case ignoredSetting(String, losesFlags: Bool)
     /// A line that the widely packaged releases of a program accept, and that newer ones reject.
     case upgradeBlocker(String)
+    /// A name or a value that is not on haplan's list for its program, with the message that says so.
+    case unfamiliar(String)
     /// A flag that is ignored because a config file overrides all flags.
     case overruledFlag
     /// A key that does not exist in this version of the config API.

@@ -37,19 +37,14 @@ public struct VRRPInstance: Sendable {
   public var preempts: Bool { !hasNopreempt || state.value == .master || priority.value == 255 }
   /// Whether `nopreempt` is set.
   public var hasNopreempt = false
-  /// The tracked scripts.
+  /// The tracked scripts and processes.
   public var scripts: [VRRPScript] = []
   /// A tracked script that keepalived ignores, because weights have no effect in a
   /// `vrrp_sync_group`.
   public var ignoredScript: Located<String>?
-  /// Whether the instance tracks a script, process, file or BFD session that can detect a failed
-  /// proxy.
-  public var tracksService = false
   /// A tracked script that probes the API server, although the VIP leads to a proxy on another port.
   public var bypassingScript: Located<String>?
-  /// Whether the instance tracks anything other than scripts.
-  public var tracksNonScripts = false
-  /// Whether it tracks a file or a BFD session, which another program controls.
+  /// Whether it follows a file, a BFD session or its sync group, which are assumed to fail with the proxy.
   public var tracksOutsideState = false
   /// Whether some settings are in a missing file or a template.
   public var isIncomplete = false
@@ -62,15 +57,18 @@ public struct VRRPInstance: Sendable {
 
   /// Returns the instance as it behaves in front of a proxy that has a port of its own.
   public func behindProxyOnAnotherPort() -> VRRPInstance {
-    guard !tracksNonScripts, let first = scripts.first, scripts.allSatisfy(\.probesOnlyAPIServer)
-    else { return self }
     var instance = self
-    (instance.tracksService, instance.bypassingScript) = (false, first.name)
+    for index in scripts.indices where scripts[index].probesOnlyAPIServer {
+      instance.scripts[index].onProxyFailure = .unaffected
+      instance.bypassingScript = instance.bypassingScript ?? scripts[index].name
+    }
     return instance
   }
 
   /// Whether no tracked script can notice that the local API server has failed.
-  public var ignoresAPIServer: Bool { !isIncomplete && scripts.allSatisfy(\.checksOnlyProxy) }
+  public var ignoresAPIServer: Bool {
+    !isIncomplete && scripts.allSatisfy { $0.checksOnlyProxy || $0.onProxyFailure == .unaffected }
+  }
 
   /// The priority of the address owner, which tracking never changes (`VRRP_PRIO_OWNER`).
   public static let ownerPriority = 255
@@ -88,8 +86,19 @@ public struct VRRPInstance: Sendable {
   }
 }
 
-/// A `vrrp_script` that an instance tracks.
+/// A `vrrp_script` or a `vrrp_track_process` that an instance tracks.
 public struct VRRPScript: Sendable {
+  /// What a check does while the service behind the VIP is down.
+  public enum Reaction: Sendable {
+    case fails, stopsKeepalived, unaffected, unknown
+
+    /// Whether the check is known to react.
+    public var isNoticed: Bool { self == .fails || self == .stopsKeepalived }
+  }
+
+  /// The reaction to the failure of the proxy or, without one, of the API server. A script that is not in
+  /// the input is assumed to fail.
+  public var onProxyFailure = Reaction.fails
   public let name: Located<String>
   /// The priority adjustment. With the default of 0, a failure puts the instance into FAULT
   /// instead.
@@ -116,6 +125,7 @@ public struct VRRPScript: Sendable {
 
   /// The time in milliseconds until a failure is detected; `nil` if a setting is unknown.
   public var detection: Int64? {
+    if onProxyFailure == .stopsKeepalived { return interval.value }
     guard let interval = interval.value, let fall = fall.value, fall > 0, interval >= 0 else {
       return nil
     }

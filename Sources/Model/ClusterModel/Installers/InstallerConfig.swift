@@ -142,11 +142,19 @@ extension InstallerConfig {
   /// the main document beside them.
   public static let talosDocuments = InstallerConfig(
     Component.electing.map { component in
-      let kind = component == .scheduler ? "KubeSchedulerConfig" : "KubeControllerManagerConfig"
-      return FlagSection(
-        of: component, at: ["extraArgs"], form: .mapping, format: .talos,
-        place: "the \(kind) document of every control-plane machine config", documentKind: kind)
+      talosSection(
+        of: component,
+        in: component == .scheduler ? "KubeSchedulerConfig" : "KubeControllerManagerConfig")
     })
+
+  /// The document that etcd has from Talos 1.15 on.
+  public static let talosEtcdSection = talosSection(of: .etcd, in: "EtcdMemberConfig")
+
+  private static func talosSection(of component: Component, in kind: String) -> FlagSection {
+    FlagSection(
+      of: component, at: ["extraArgs"], form: .mapping, format: .talos,
+      place: "the \(kind) document of every control-plane machine config", documentKind: kind)
+  }
 
   /// Returns talhelper's talconfig.yaml, which takes flags in patches to the machine configs that it generates.
   public static func talhelper(hasDocuments: Bool) -> InstallerConfig {

@@ -96,6 +96,8 @@ public struct EtcdEndpoint: Sendable {
     /// No file resolves the host, so it may be any member.
     case unresolved
     case loadBalancer
+    /// The only endpoint is an address at which a load balancer or an etcd gateway may listen.
+    case possibleProxy
     /// The members are known by other host names, so this one works only if it is a DNS alias.
     case strayName
   }
@@ -117,5 +119,5 @@ public struct EtcdEndpoint: Sendable {
   }
 
   /// Whether the endpoint may reach any member, so that it is not a mistake.
-  public var isUnresolved: Bool { doubt == .unresolved || doubt == .loadBalancer }
+  public var isUnresolved: Bool { doubt != nil && doubt != .strayName }
 }

@@ -138,7 +138,8 @@ extension Cluster {
 
   /// Returns whether an etcd cluster should gain or lose a member. OpenShift supports 4 by design.
   public func needsOddMemberCount(_ etcd: EtcdCluster) -> Bool {
-    let isSupported = etcd.voters.count == 4 && formats.contains(.openShift)
+    let isSupported =
+      etcd.voters.count == 4 && (formats.contains(.openShift) || managingTool == .openShift)
     return etcd.hasEvenMemberCount && !isSupported
   }
 }

@@ -56,7 +56,7 @@ extension Cluster {
     let isProbed = balancer.vrrp.flatMap(\.scripts).contains {
       $0.check != nil || $0.probesOnlyAPIServer
     }
-    guard vrrpHold(of: balancer) != nil else { return isProbed ? .released : .unknown }
+    guard vrrpCandidate(of: balancer) != nil else { return isProbed ? .released : .unknown }
     return isProbed || balancer.vrrpIgnoresAPIServer ? .byPriority : .unknown
   }
 }
@@ -74,6 +74,6 @@ extension LoadBalancer {
 
   /// Whether nothing that keepalived tracks can notice that the local API server has stopped.
   public var vrrpIgnoresAPIServer: Bool {
-    vrrp.allSatisfy { $0.ignoresAPIServer && (bypassedListener != nil || !$0.tracksNonScripts) }
+    vrrp.allSatisfy { $0.ignoresAPIServer && (bypassedListener != nil || !$0.tracksOutsideState) }
   }
 }

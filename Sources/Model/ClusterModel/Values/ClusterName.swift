@@ -6,6 +6,8 @@ public struct ClusterName: Sendable, Hashable {
   public var path: String?
   /// The cluster's position among those with the same name and path, from 1.
   public var number = 1
+  /// Whether `own` is only the name of the directory that holds the checkout.
+  public var isOfCheckout = false
 
   public init(_ own: String) { self.own = own }
 

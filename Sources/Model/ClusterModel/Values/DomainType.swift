@@ -17,6 +17,10 @@ public struct DomainType: Sendable {
     case crossing
     /// Kubernetes has a topology label for them.
     case labeled
+    /// Each is a single physical machine.
+    case machine
+    /// Naming one only says where a cluster is.
+    case location
     /// A description may list them, or group its machines by them.
     case section
   }
@@ -37,33 +41,34 @@ public struct DomainType: Sendable {
 
   /// The well-known types, widest first.
   public static let known: [DomainType] = [
-    .init("provider", [.distant]),
-    .init("city", [.distant], hints: "city"),
-    .init("region", rank: 0, [.distant, .linked, .labeled], synonyms: "region"),
+    .init("provider", [.distant, .location]),
+    .init("city", [.distant, .location], hints: "city"),
+    .init("region", rank: 0, [.distant, .linked, .labeled, .location], synonyms: "region"),
     .init(
       "zone", rank: 1, [.linked, .routed, .labeled, .section],
       synonyms: "zone az availabilityzone failuredomain faultdomain 可用区",
       substitutes: "site datacenter"),
     .init(
-      "site", rank: 1, [.distant, .linked, .section], synonyms: "site location standort colo",
+      "site", rank: 1, [.distant, .linked, .section, .location],
+      synonyms: "site location standort colo",
       hints: "facility campus"),
     .init(
-      "datacenter", rank: 1, [.distant, .linked, .section],
+      "datacenter", rank: 1, [.distant, .linked, .section, .location],
       synonyms: "datacenter datacentre dc rz 机房"),
-    .init("building", rank: 2, [.local], synonyms: "building"),
+    .init("building", rank: 2, [.local, .location], synonyms: "building"),
     // Beside a site, as in NetBox, a location is a room.
     .init(
       "room", rank: 3, [.routed, .local, .section], synonyms: "room serverroom location",
       hints: "hall floor"),
     .init(
       "rack", rank: 4, [.routed, .local, .section], synonyms: "rack cabinet", hints: "row switch"),
-    .init("chassis", rank: 5, [.local], synonyms: "chassis enclosure parentdevice"),
+    .init("chassis", rank: 5, [.local, .machine], synonyms: "chassis enclosure parentdevice"),
     .init(
-      "hypervisor", rank: 6, [.section],
+      "hypervisor", rank: 6, [.section, .machine],
       synonyms: "hypervisor hostnode targetnode proxmoxnode pvenode hostsystemid",
       hints: "node esx esxi pve proxmox kvm hv", substitutes: "host"),
     .init(
-      "host", rank: 6, [],
+      "host", rank: 6, [.machine],
       synonyms: "host esxi esxihost esxhost pve pvehost proxmoxhost kvmhost vmhost physicalhost",
       substitutes: "hypervisor"),
     .init("datastore", []),

@@ -51,6 +51,11 @@ package enum PathClassifier {
     return !words.isEmpty && words.allSatisfy(collectionWords.contains)
   }
 
+  /// Whether a directory has a subdirectory for each cluster.
+  package static func isClusterCollection(_ name: String) -> Bool {
+    ["clusters", "environments", "envs", "inventories", "inventory"].contains(name.inLowercase)
+  }
+
   private static let collectionWords: Set<Substring> = [
     "host", "hosts", "inventory", "inventories", "modules", "nodes", "machines", "servers",
   ]

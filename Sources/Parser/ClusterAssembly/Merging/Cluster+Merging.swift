@@ -131,7 +131,9 @@ extension ClusterBuilder {
 
     let commands = Component.allCases.flatMap { self.commands(of: $0) }
     let matcher = EndpointMatcher(
-      etcd: etcd, machines: machines, targets: memberTargets, hasEndpoints: !lists.isEmpty)
+      etcd: etcd, machines: machines, targets: memberTargets,
+      specFiles: Set(documents.filter { $0.part.format == .haplan }.map(\.part.anchor.file)),
+      hasEndpoints: !lists.isEmpty)
     let apiServers = doubtingUnseenEtcdServers(of: buildAPIServers(commands, matcher), etcd)
 
     let endpointAddress = resolving(endpoint)

@@ -4,12 +4,22 @@ internal import Syntax
 /// Gives each candidate a unique name.
 enum ClusterNames {
   /// Returns each candidate's name, and the one that stored tables may have if it differs.
-  static func of(_ candidates: [Candidate]) -> [(name: ClusterName, former: ClusterName?)] {
+  /// `checkouts` are the names of the directories that hold the input's checkouts.
+  static func of(_ candidates: [Candidate], checkouts: Set<String>) -> [(
+    name: ClusterName, former: ClusterName?
+  )] {
     let own = candidates.map { name(of: $0) }
     let earlier = candidates.map { name(of: $0, isFormer: true) }
     let names = unique(own, candidates)
     let former = earlier == own ? names : unique(earlier, candidates)
-    return zip(names, former).map { ($0, $0 == $1 ? nil : $1) }
+    return candidates.indices.map { index in
+      var name = names[index]
+      let isStated = candidates[index].documents.contains {
+        $0.link == .declared || $0.part.name?.value == name.own
+      }
+      name.isOfCheckout = !isStated && checkouts.contains(name.own)
+      return (name, name.text == former[index].text ? nil : former[index])
+    }
   }
 
   private static func name(of candidate: Candidate, isFormer: Bool = false) -> String {
@@ -22,11 +32,26 @@ enum ClusterNames {
       isFormer && document.part.stated.formerName != nil ? nil : document.part.name?.value
     }
     if let stated { return stated }
+    if !isFormer, let directory = ownDirectory(of: candidate) { return directory }
+
     let isGeneric =
       PathClassifier.isMachineCollection(candidate.name)
       || documents[0].part.format == .terraform && PathClassifier.isLayoutDirectory(candidate.name)
     guard isGeneric, !isFormer else { return candidate.name }
     return PathClassifier.environmentDirectory(ofFile: candidate.path) ?? candidate.name
+  }
+
+  /// Returns the subdirectory with all of a cluster's files, if it stands for the cluster rather than for a
+  /// machine, as in `clusters/dev/config.yaml`.
+  private static func ownDirectory(of candidate: Candidate) -> String? {
+    let directory = PathName.common(candidate.documents.map(\.directory))
+    guard PathName.directory(of: directory) == candidate.path,
+      PathClassifier.isClusterCollection(candidate.name)
+    else { return nil }
+
+    let name = PathName.base(directory)
+    let isMachine = PathClassifier.isNumberedNode(name) || PathClassifier.isComponentDirectory(name)
+    return isMachine ? nil : name
   }
 
   private static func unique(_ names: [String], _ candidates: [Candidate]) -> [ClusterName] {

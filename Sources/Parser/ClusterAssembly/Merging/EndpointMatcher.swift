@@ -17,6 +17,8 @@ struct EndpointMatcher {
   let etcd: EtcdCluster
   private let machines: MachineTable
   private let targets: MachineTable.Targets
+  /// The specs and descriptions, whose authors would have listed a load balancer in front of etcd.
+  private let specFiles: Set<FileID>
   private var memberByClientURL: [EndpointKey: Int] = [:]
   private var peerURLs: Set<EndpointKey> = []
   private var hosts = HostTable()
@@ -47,9 +49,11 @@ struct EndpointMatcher {
   }
 
   /// Indexes the members, unless no file lists endpoints to look up.
-  init(etcd: EtcdCluster, machines: MachineTable, targets: MachineTable.Targets, hasEndpoints: Bool)
-  {
-    (self.etcd, self.machines, self.targets) = (etcd, machines, targets)
+  init(
+    etcd: EtcdCluster, machines: MachineTable, targets: MachineTable.Targets,
+    specFiles: Set<FileID>, hasEndpoints: Bool
+  ) {
+    (self.etcd, self.machines, self.targets, self.specFiles) = (etcd, machines, targets, specFiles)
     guard hasEndpoints else { return }
 
     let nodes = machines.nodes
@@ -171,8 +175,13 @@ struct EndpointMatcher {
     if url.isLoopback {
       let local = node.flatMap { memberOnNode[$0] }
       let isLocalProxy = isProxy && (local == nil || url.port != StandardPort.etcd)
-      return isLocalProxy
-        ? EtcdEndpoint(text: text, .loadBalancer) : EtcdEndpoint(text: text, member: local)
+      if isLocalProxy { return EtcdEndpoint(text: text, .loadBalancer) }
+
+      let mayBeGateway =
+        count == 1 && url.port == StandardPort.etcdGateway
+        && !etcd.members.contains { URLs($0).listen.contains { $0.port == url.port } }
+      return mayBeGateway
+        ? EtcdEndpoint(text: text, .possibleProxy) : EtcdEndpoint(text: text, member: local)
     }
     if let member = memberByClientURL[EndpointKey(url)] {
       return EtcdEndpoint(text: text, member: member)
@@ -190,9 +199,17 @@ struct EndpointMatcher {
       return EtcdEndpoint(text: text, .strayName)
     case .machine where etcd.basis == .stated && !hasKnownAddresses && areMembersPlaced:
       return EtcdEndpoint(text: text, .strayName)
+    case .unknown where count == 1 && mayBeProxy(url, at: text.span):
+      return EtcdEndpoint(text: text, .possibleProxy)
     case .machine, .nothing, .unknown:
       return EtcdEndpoint(text: text, url.isNamed || hasNameOnlyMember ? .unresolved : nil)
     }
+  }
+
+  /// Returns whether an address that is known to belong to no member may be that of a load balancer.
+  private func mayBeProxy(_ url: EndpointURL, at span: Span) -> Bool {
+    !url.isNamed && !hasNameOnlyMember && hasKnownAddresses && etcd.basis == .stated
+      && !specFiles.contains(span.file)
   }
 
   private var areMembersPlaced: Bool { etcd.members.allSatisfy { $0.node != nil } }
@@ -212,7 +229,7 @@ struct EndpointMatcher {
 
     let known = Set(endpoints.compactMap(\.member))
     let mayHideMembers = etcd.basis == .stated || (etcd.isComplete && known.isEmpty)
-    guard mayHideMembers || doubt == .loadBalancer else { return nil }
+    guard mayHideMembers || doubt == .loadBalancer || doubt == .possibleProxy else { return nil }
 
     let listsLocalMember = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
     if listsLocalMember || known.count > etcd.tolerance { return nil }
@@ -221,6 +238,7 @@ struct EndpointMatcher {
     return switch doubt {
     case .loadBalancer:
       "\(text) is a load balancer in front of etcd, whose failures are not modeled"
+    case .possibleProxy: "\(text) is not an etcd member, but may be a proxy for all of them"
     case .strayName where EndpointURL.parse(text)?.isNamed == false:
       "\(text) is a machine that is not known to run etcd"
     case .strayName: "\(text) matches no etcd member, but may be a DNS alias"

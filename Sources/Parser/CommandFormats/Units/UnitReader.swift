@@ -197,6 +197,7 @@ struct UnitReader {
         return server.part(in: input, environment: environment.texts)
       }
       if let controller = K0sCommand(words) { return controller.part(in: input) }
+      if let proxy = ClusterFragment(etcdProxyCommand: words, format: .systemdUnit) { return proxy }
       guard let command = ComponentCommand.find(in: words, variables: environment.texts) else {
         continue
       }

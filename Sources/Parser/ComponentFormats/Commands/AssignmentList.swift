@@ -27,6 +27,24 @@ extension ClusterFragment {
   }
 }
 
+extension ClusterFragment {
+  /// Adds flags from a list that an installer appends to a command line word by word. No fix edits it.
+  package mutating func add(
+    arguments entry: (key: DataNode, value: DataNode)?, of component: Component, by tool: String,
+    _ facts: FactReader
+  ) {
+    guard let entry, let items = facts.items(entry.value, entry.key.text) else { return }
+
+    var reader = ArgumentReader(component: component, facts: facts)
+    reader.read(
+      items.filter { $0.kind == .scalar }.map { CommandWord(Word($0.mappedText, span: $0.span)) }[
+        ...])
+    add(
+      reader.flags, of: component, .derived, at: entry.key.span,
+      absence: component.electsLeader ? .isDefault : .isUnknown("\(tool) sets additional flags"))
+  }
+}
+
 extension FactReader {
   fileprivate func assignment(_ item: DataNode, of component: Component) -> Flag? {
     let text = item.text

@@ -89,7 +89,7 @@ package struct ContainerReader {
             facts.report(
               "the kubelet requires strings in \(key); put `\(item.text)` in quotes", item.span)
           }
-          if key == "command", Self.isWholeCommand(item.text) {
+          if key == "command", items.isEmpty, Self.isWholeCommand(item.text) {
             facts.report(
               "the kubelet treats this whole string as the executable name; make each "
                 + "argument a list item",

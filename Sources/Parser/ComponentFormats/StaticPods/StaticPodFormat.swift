@@ -82,6 +82,7 @@ enum StaticPodReader {
 
     let containers = readContainers(of: pod, facts: facts)
     guard var fragment = containers.fragment else {
+      if let proxy = etcdProxy(in: pod) { return [proxy] }
       let isBrokenComponent = !containers.problems.isEmpty
       facts.add(containers.problems)
       return isBrokenComponent ? [] : nil
@@ -96,6 +97,16 @@ enum StaticPodReader {
     // Record that the components were seen running, which proves that they start with these flags.
     if isReady(pod) { fragment.flagSets = fragment.flagSets.map(\.running) }
     return [fragment]
+  }
+
+  private static func etcdProxy(in pod: DataNode) -> ClusterFragment? {
+    pod["spec"]?["containers"]?.children.firstResult { container in
+      let items = ["command", "args"].flatMap { container[$0]?.children ?? [] }.filter {
+        $0.kind == .scalar
+      }
+      return ClusterFragment(
+        etcdProxyCommand: items.map { Word($0.mappedText, span: $0.span) }, format: .staticPod)
+    }
   }
 
   /// Records a running pod's node: `nodeName` is definitive, and an address is only a hint. A manifest

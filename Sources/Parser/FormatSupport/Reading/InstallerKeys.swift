@@ -26,12 +26,12 @@ extension KeyTable {
     spec!: hosts k0s options
     spec.hosts!: role ssh openSSH winRM localhost hostname privateAddress privateInterface \
     installFlags environment files hooks noTaints reset uploadBinary dataDir os k0sBinaryPath \
-    k0sDownloadURL kubeletRootDir useExistingK0s k0sInstallPath
+    k0sDownloadURL kubeletRootDir useExistingK0s k0sInstallPath labels taints
     spec.hosts.ssh: address user port keyPath bastion
     spec.k0s!: version versionChannel dynamicConfig config
     k0s, and rejects the configuration
     spec: api controllerManager scheduler storage network workerProfiles=list featureGates=list
-    spec.api: address externalAddress extraArgs port=int sans=list
+    spec.api: address externalAddress extraArgs rawArgs=list port=int sans=list
     spec.storage: etcd kine type=etcd|kine
     spec.network: podCIDR serviceCIDR provider=kuberouter|calico|custom nodeLocalLoadBalancing \
     controlPlaneLoadBalancing kubeProxy

@@ -56,9 +56,8 @@ package struct KeyTable {
     for word in words where word.count > 1 {
       types.append(FieldTypes("\(word[1]): \(place).\(word[0])"))
       guard word[1].hasSubstring("|") else { continue }
-      let choice = ValueConstraint.choice(word[1].replacing("|", with: " "))
-      choices["\(place).\(word[0])"] = ValueConstraint(choice.name) { text in
-        text.split(separator: ",").allSatisfy { choice.acceptsValue(String($0)) }
+      choices["\(place).\(word[0])"] = .choice(word[1].replacing("|", with: " ")) {
+        $0.words(separatedBy: ",")
       }
     }
   }

@@ -10,7 +10,7 @@ package struct Keywords {
   private let further: Set<String>
   /// The corrections for mistakes that do not resemble the intended keyword.
   private let instead: [String: String]
-  /// Whether the vocabulary is exhaustive for every release of the program.
+  /// Whether the vocabulary has every keyword of the releases that haplan knows.
   private let isExhaustive: Bool
   private let maxTypos: Int
 
@@ -30,16 +30,24 @@ package struct Keywords {
   /// Whether `word` is in the vocabulary.
   package func has(_ word: String) -> Bool { usual.contains(word) || further.contains(word) }
 
-  /// Returns a problem if the word is a likely typo, or is missing from an exhaustive vocabulary.
+  /// Returns a problem for a typo or a known mistake. Any other word that resembles a keyword, or is missing
+  /// from an exhaustive vocabulary, is only unfamiliar.
   package func problem(_ word: ConfigWord, _ name: String? = nil) -> InputProblem? {
     let text = name ?? word.text
-    let meant = correction(of: text)
-    guard meant != nil || isExhaustive && !has(text) && !ValueConstraint.containsPlaceholder(text)
-    else { return nil }
-    return InputProblem(
-      "\(program) does not recognize "
-        + "`\(text.prefix(60))`\(meant == nil ? " here" : "")\(consequence)"
-        + Spelling.hint(meant), word.span)
+    if has(text) { return nil }
+    if let meant = correction(of: text) {
+      return InputProblem(
+        "\(program) does not recognize `\(text.prefix(60))`\(consequence)" + Spelling.hint(meant),
+        word.span)
+    }
+
+    let similar = Spelling.nearest(to: text, among: usual, most: maxTypos)
+    guard similar != nil || isExhaustive && !ValueConstraint.containsPlaceholder(text) else {
+      return nil
+    }
+    return .unfamiliar(
+      "\(program.trimmingPrefix("the ")) setting `\(text.prefix(60))`", meant: similar,
+      at: word.span)
   }
 
   /// Returns the problems with the keys of a mapping.
@@ -54,7 +62,7 @@ package struct Keywords {
     node[key] ?? node.entries.first { correction(of: $0.key.text) == key }?.value
   }
 
-  /// Returns the intended keyword, or `nil` if `text` is valid or resembles no keyword.
+  /// Returns the intended keyword, or `nil` unless `text` is a typo or a known mistake.
   package func correction(of text: String) -> String? {
     has(text) ? nil : instead[text] ?? meant(by: text)
   }
@@ -74,7 +82,8 @@ package struct Keywords {
       word.split { $0 == "-" || $0 == "_" }.sorted()
     }
     let own = parts(text)
-    return Spelling.nearest(to: text, among: usual, most: maxTypos)
+    let nearest = Spelling.nearest(to: text, among: usual, most: maxTypos)
+    return nearest.flatMap { Spelling.isTypo(text, of: $0) ? $0 : nil }
       ?? (own.count > 1 ? usual.first { parts($0) == own } : nil)
   }
 }

@@ -137,6 +137,19 @@ package struct ReadResult: Sendable {
 }
 
 extension ReadResult {
+  /// Turns the problems that a newer release of a program may not have into marks, which do not stop a run.
+  package mutating func markUnfamiliarSettings() {
+    guard problems.contains(where: \.isUnfamiliar) else { return }
+
+    let marks = problems.filter(\.isUnfamiliar).compactMap { problem in
+      problem.span.map {
+        TextMark(kind: .unfamiliar(problem.message), span: $0, text: "", isInUnitOrManifest: false)
+      }
+    }
+    problems.removeAll(where: \.isUnfamiliar)
+    if !parts.isEmpty { addToUsers(marks, mayBeShared: false) }
+  }
+
   /// Marks the values that `improve` made up, and the placeholders from `plan --emit` that the file's
   /// format has not marked.
   package mutating func markGeneratedPlaceholders(in file: SourceFile) {

@@ -6,15 +6,45 @@ package struct ValueConstraint: Sendable {
   package let name: String
   package let acceptsValue: @Sendable (String) -> Bool
 
+  /// Returns whether a newer release of the program may accept a value that `acceptsValue` does not.
+  private var mayBeNewer: @Sendable (String) -> Bool = { _ in false }
+
   package init(_ name: String, acceptsValue: @escaping @Sendable (String) -> Bool) {
     self.name = name
     self.acceptsValue = acceptsValue
   }
 
-  /// Returns a constraint that accepts any of the space-separated `words`.
-  package static func choice(_ words: String) -> ValueConstraint {
-    let words = words.split(separator: " ").map(String.init)
+  /// Returns a constraint that accepts any of the space-separated `words`. Any other name is unfamiliar, unless it is a
+  /// typo or one of the known `mistakes`. `names` returns the names in a value that has more than a name.
+  package static func choice(
+    _ words: String, described name: String? = nil, mistakes: String = "",
+    names: @escaping @Sendable (String) -> [String] = { [$0] }
+  ) -> ValueConstraint {
+    let (words, mistakes) = (words.words(separatedBy: " "), mistakes.words(separatedBy: " "))
+    var constraint = ValueConstraint(name ?? Words.listed(words, "or")) {
+      names($0).allSatisfy(words.contains)
+    }
+    constraint.mayBeNewer = { text in
+      names(text).filter { !words.contains($0) }.allSatisfy { name in
+        let isTypo =
+          Spelling.nearest(to: name, among: words).map { Spelling.isTypo(name, of: $0) } ?? false
+        return !isTypo && !mistakes.contains(name) && name.first?.isLetter == true
+      }
+    }
+    return constraint
+  }
+
+  /// Returns a constraint for `words` that a protocol or a syntax fixes, or without which haplan cannot read on.
+  package static func fixedChoice(_ words: String) -> ValueConstraint {
+    let words = words.words(separatedBy: " ")
     return ValueConstraint(Words.listed(words, "or")) { words.contains($0) }
+  }
+
+  /// This constraint on a number, whose upper limit a newer release may raise.
+  package var withOpenLimit: ValueConstraint {
+    var constraint = self
+    constraint.mayBeNewer = { Int($0) ?? 0 > 0 }
+    return constraint
   }
 
   /// Returns the constraint for an integer in a range.
@@ -40,6 +70,11 @@ package struct ValueConstraint: Sendable {
     }
     let isPlaceholder = Self.containsPlaceholder(value.text) || Self.isVariableName(value.text)
     guard !acceptsValue(value.text), !isPlaceholder else { return nil }
+    if mayBeNewer(value.text) {
+      return .unfamiliar(
+        "value `\(value.text.prefix(60))` for the \(program) setting `\(word.text)`", at: value.span
+      )
+    }
     return InputProblem(
       "\(program) expects \(name) for `\(word.text)`, not `\(value.text.prefix(60))`\(consequence)",
       value.span)

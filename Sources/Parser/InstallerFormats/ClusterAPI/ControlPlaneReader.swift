@@ -39,6 +39,7 @@ struct ControlPlaneReader {
       part.stated.versions.append(RunningVersion(.apiServer, of: reader.base, version))
     }
     reader.readReplicas(spec?["replicas"], into: &part)
+    K0sConfig([spec?["k0sConfigSpec"]?["k0s"]?["spec"]]).addVIP(to: &part, facts)
     reader.readRollout(spec, into: &part)
     reader.readFiles(spec, into: &part)
   }
@@ -198,6 +199,8 @@ extension ControlPlaneReader {
       KubeadmArguments(facts: facts, name: "k0s.spec.\(key).extraArgs", listsArguments: false)
         .add(entry, of: component, to: &part)
     }
+    K0sConfig([settings]).addRawArguments(to: &part, facts)
+
     let storage = facts.mapping(settings?["storage"], "k0s.spec.storage")
     let type = facts.fact(storage?["type"], "k0s.spec.storage.type")
     // k0s defaults to etcd (pkg/apis/k0s/v1beta1/storage.go).

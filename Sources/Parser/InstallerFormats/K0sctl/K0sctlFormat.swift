@@ -18,25 +18,33 @@ package enum K0sctlFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, detect: detect(input), documents: K0sctlReader.read)
+    // k0sctl merges the k0s configs beside a cluster into that cluster's own.
+    let roots = input.documents.documents.map(\.root)
+    let hasOneCluster = roots.count { $0["apiVersion"]?.text.hasPrefix(group) == true } == 1
+    let merged = hasOneCluster ? roots.filter(K0sConfig.isDocument) : []
+    return ReadResult(input, detect: detect(input)) { root, facts in
+      merged.contains { $0.span == root.span }
+        ? [] : K0sctlReader.read(root, merging: merged, facts)
+    }
   }
 }
 
 /// Reads one k0sctl document.
 struct K0sctlReader {
   private let spec: DataNode?
-  /// The k0s config under `spec.k0s.config.spec`.
-  private let config: DataNode?
+  private let config: K0sConfig
   private var part: ClusterFragment
   private var facts: FactReader
   /// The span of the setting that selects single-node mode.
   private var single: Span?
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
+  static func read(_ root: DataNode, merging configs: [DataNode], _ facts: FactReader)
+    -> [ClusterFragment]?
+  {
     guard root.kind == .mapping, let version = root["apiVersion"]?.text,
       let kind = root["kind"] ?? root["apiVersion"], kind.kind == .scalar
     else { return nil }
-    if version.hasPrefix(K0sctlFormat.k0sConfigGroup), kind.text == "ClusterConfig" {
+    if K0sConfig.isDocument(root) {
       facts.check(root["spec"], by: .k0s, at: "spec")
       var part = controller(root["spec"], at: kind.valueSpan, single: nil, facts)
       part.addFlagSections(of: .k0s, in: root.span)
@@ -51,33 +59,36 @@ struct K0sctlReader {
       return facts.skipDocument("the k0sctl kind \(kind.text.prefix(60)) does not define hosts")
     }
     var reader = K0sctlReader(
-      spec: root["spec"], config: root["spec"]?["k0s"]?["config"]?["spec"],
+      spec: root["spec"],
+      config: K0sConfig([root["spec"]?["k0s"]?["config"]?["spec"]] + configs.map { $0["spec"] }),
       part: ClusterFragment(format: .k0sctl, anchor: kind.valueSpan, isWhole: true), facts: facts)
     facts.check(root, by: .k0sctl)
-    facts.check(reader.config, by: .k0s, at: "spec")
+    for layer in reader.config.layers { facts.check(layer, by: .k0s, at: "spec") }
     reader.part.name = root["metadata"]?.located("name")
     reader.single = reader.place(of: "single")
     reader.read()
-    reader.part.addFlagSections(of: .k0sctl, in: root.span)
+    reader.part.addFlagSections(
+      of: configs.isEmpty ? .k0sctl : .k0s, in: (configs.last ?? root).span)
     return [reader.part]
   }
 
   /// Returns the node fragment for one controller, from its `k0s.yaml` if there is one.
   static func controller(
-    _ config: DataNode?, at place: Span, single: Span?, _ facts: FactReader
+    _ spec: DataNode?, at place: Span, single: Span?, _ facts: FactReader
   ) -> ClusterFragment {
+    let config = K0sConfig([spec])
     let part = ClusterFragment(format: .k0sctl, anchor: place, isWhole: false)
     var reader = K0sctlReader(spec: nil, config: config, part: part, facts: facts, single: single)
     reader.part.machineHint =
-      facts.known(config?["storage"]?["etcd"]?["peerAddress"], "storage.etcd.peerAddress")
-      ?? facts.known(config?["api"]?["address"], "api.address")
+      facts.known(config["storage", "etcd", "peerAddress"], "storage.etcd.peerAddress")
+      ?? facts.known(config["api", "address"], "api.address")
     reader.readStorage(at: place)
     reader.readFlags()
     if !reader.part.flagSets.contains(where: { $0.component == .apiServer }) {
       reader.part.addDerived(.apiServer, [], absence: .isUnknown("k0s sets additional flags"))
     }
     _ = reader.readExternalAddress()
-    if config?["network"]?["nodeLocalLoadBalancing"]?["enabled"]?.bool() == true {
+    if config["network", "nodeLocalLoadBalancing", "enabled"]?.bool() == true {
       reader.part.stated.kubeletPath = Located(.everyServer, place)
     } else if reader.lacksSharedAddress {
       let assumption = Assumption.noBalancer(variable: "spec.api.externalAddress", isBoolean: false)
@@ -88,10 +99,10 @@ struct K0sctlReader {
 
   /// Whether there is a k0s config, and it sets up neither an external load balancer nor a VIP.
   private var lacksSharedAddress: Bool {
-    guard let config, config["api"]?["externalAddress"]?.isNonEmptyScalar != true else {
+    guard !config.layers.isEmpty, config["api", "externalAddress"]?.isNonEmptyScalar != true else {
       return false
     }
-    return config["network"]?["controlPlaneLoadBalancing"]?["enabled"]?.bool() != true
+    return config["network", "controlPlaneLoadBalancing", "enabled"]?.bool() != true
   }
 
   /// Returns the span of the first host with the given role.
@@ -126,8 +137,8 @@ struct K0sctlReader {
 
   /// k0sctl copies `api.address` to every controller, whose API server then advertises it.
   private mutating func readSharedAddress() {
-    guard part.nodes.count > 1, config?["api"]?["externalAddress"] == nil,
-      let address = facts.known(config?["api"]?["address"], "api.address")
+    guard part.nodes.count > 1, config["api", "externalAddress"] == nil,
+      let address = facts.known(config["api", "address"], "api.address")
     else { return }
     part.addDerived(
       .apiServer, [("advertise-address", address.value)], at: address.span,
@@ -151,7 +162,7 @@ struct K0sctlReader {
     guard let role = facts.fact(stated, "\(name).role") else { return nil }
     let roles = ["controller", "controller+worker", "single", "worker"]
     let given = role.map { $0.split(separator: " ").joined() }
-    facts.check("role", given, of: "k0sctl", .choice(roles.joined(separator: " ")))
+    facts.check("role", given, of: "k0sctl", .fixedChoice(roles.joined(separator: " ")))
     let meant = roles.first { $0 == given.value } ?? Spelling.nearest(to: given.value, among: roles)
     guard let meant else { return nil }
     entry.isControlPlane = meant != "worker"
@@ -198,12 +209,15 @@ struct K0sctlReader {
   /// Reads the datastore. The default is stacked etcd, but single-node mode and kine use no etcd
   /// (k0s cmd/controller, pkg/apis/k0s/v1beta1/storage.go).
   private mutating func readStorage(at hosts: Span) {
-    let storage = config?.entry("storage")
+    let storage = config.entry("storage")
     part.etcdAnchor = storage?.key.span ?? hosts
-    if let type = facts.fact(storage?.value["type"], "storage.type") {
-      if type.value == "kine" { return readKine(storage?.value["kine"], type) }
+    if let type = facts.fact(config["storage", "type"], "storage.type") {
+      if type.value == "kine" { return readKine(config["storage", "kine"], type) }
+      guard Spelling.isTypo(type.value, of: "etcd") else {
+        return facts.addMissingFact(.datastore, "the datastore may not be etcd", type.span)
+      }
     }
-    let external = storage?.value["etcd"]?.entry("externalCluster")
+    let external = config.entry("storage", "etcd", "externalCluster")
     if let external, !external.value.isNull {
       part.topology = Located(.external, external.key.span)
       part.endpointList = facts.knownTexts(
@@ -242,12 +256,12 @@ struct K0sctlReader {
     let more = FlagSet.Absence.isUnknown("k0s sets additional flags")
     for (key, component) in Component.sectionKeys where component.electsLeader {
       part.addDerived(component, [("leader-elect", single == nil ? "true" : "false")])
-      part.addUnresolvedFlags(of: component, in: config?[key])
+      part.addUnresolvedFlags(of: component, in: config[key])
       part.add(
-        mapping: config?[key]?.entry("extraArgs"), "\(key).extraArgs", of: component, by: "k0s",
+        mapping: config.entry(key, "extraArgs"), "\(key).extraArgs", of: component, by: "k0s",
         facts)
     }
-    if let gates = config?.entry("featureGates") {
+    if let gates = config.entry("featureGates") {
       let given = gates.value.children.compactMap { gate -> Located<String>? in
         let programs = gate["components"]?.texts.map(\.value) ?? []
         guard programs.isEmpty || programs.contains("kube-apiserver") else { return nil }
@@ -258,11 +272,12 @@ struct K0sctlReader {
     // k0s disables anonymous auth (pkg/component/controller/apiserver.go).
     part.addAnonymousAuthDisabled()
     part.add(
-      mapping: config?["api"]?.entry("extraArgs"), "api.extraArgs", of: .apiServer, by: "k0s",
+      mapping: config.entry("api", "extraArgs"), "api.extraArgs", of: .apiServer, by: "k0s",
       facts)
     part.add(
-      mapping: config?["storage"]?["etcd"]?.entry("extraArgs"), "storage.etcd.extraArgs",
+      mapping: config.entry("storage", "etcd", "extraArgs"), "storage.etcd.extraArgs",
       of: .etcd, by: "k0s", facts)
+    config.addRawArguments(to: &part, facts)
   }
 
   // MARK: API endpoint
@@ -272,28 +287,27 @@ struct K0sctlReader {
   /// balancing, workers use the external address or the controller that they joined (k0s
   /// pkg/token/kubeconfig.go).
   private mutating func readAPIEndpoint() {
-    let network = config?["network"]
     let port = apiPort
-    let address = readVirtualAddress(network?.entry("controlPlaneLoadBalancing"))
-    let local = network?.entry("nodeLocalLoadBalancing")
+    let address = config.addVIP(to: &part, facts)
+    let local = config.entry("network", "nodeLocalLoadBalancing")
     let isLocal = local?.value["enabled"]?.bool() == true
     if let local, isLocal {
       part.balancers.append(LoadBalancerFact(.nodeLocal, "node-local", at: local.key.span))
     }
     if readExternalAddress() {
       // pkg/apis/k0s/v1beta1/clusterconfig_types.go, ValidateNodeLocalLoadBalancing
-      guard isLocal, let key = config?["api"]?.entry("externalAddress")?.key else { return }
+      guard isLocal, let key = config.entry("api", "externalAddress")?.key else { return }
       return facts.mark(
         Located(key.text, key.span),
         .refusedArgument(.apiServer, .excluded(by: "nodeLocalLoadBalancing", tool: "k0s")))
     }
     // The first controller is the endpoint only if nothing else may be.
-    let balancing = network?["controlPlaneLoadBalancing"]?["enabled"]
+    let balancing = config["network", "controlPlaneLoadBalancing", "enabled"]
     let unresolvedSwitches = [local?.value["enabled"], balancing].compactMap(\.self).filter(
       \.isUnresolved)
     for node in unresolvedSwitches { _ = facts.fact(node, "enabled", topic: .endpoint) }
     let hasUnknownAddress =
-      config?["api"]?["externalAddress"]?.isUnresolved == true
+      config["api", "externalAddress"]?.isUnresolved == true
       || balancing?.bool() == true && address == nil
     if hasUnknownAddress || !unresolvedSwitches.isEmpty { return }
 
@@ -315,7 +329,7 @@ struct K0sctlReader {
   }
 
   private mutating func readExternalAddress() -> Bool {
-    guard let external = facts.fact(config?["api"]?["externalAddress"], "api.externalAddress")
+    guard let external = facts.fact(config["api", "externalAddress"], "api.externalAddress")
     else { return false }
     let isBare =
       IPAddress.parse(external.value) != nil || HostPort.parse(external.value)?.port == nil
@@ -325,22 +339,7 @@ struct K0sctlReader {
   }
 
   private var apiPort: String {
-    config?["api"]?.located("port")?.value ?? String(StandardPort.apiServer)
+    config["api", "port"]?.located?.value ?? String(StandardPort.apiServer)
   }
 
-  /// Adds keepalived on every controller, and returns the first VIP (pkg/apis/k0s/v1beta1/cplb.go).
-  private mutating func readVirtualAddress(
-    _ entry: (key: DataNode, value: DataNode)?
-  ) -> Located<String>? {
-    guard let entry, entry.value["enabled"]?.bool() == true else { return nil }
-    let keepalived = entry.value["keepalived"]
-    let servers = keepalived?["virtualServers"]?.children.compactMap { $0.located("ipAddress") }
-    let instances = keepalived?["vrrpInstances"]?.children.flatMap { $0["virtualIPs"]?.texts ?? [] }
-    guard let first = instances?.first ?? servers?.first, !facts.isUnknown(first) else {
-      return nil
-    }
-    let address = first.map { text in String(text.prefix { $0 != "/" }) }
-    part.addVIP(address, heldBy: .keepalived, at: entry.key.span)
-    return servers?.first { !Placeholder.isUnknown($0.value) } ?? address
-  }
 }

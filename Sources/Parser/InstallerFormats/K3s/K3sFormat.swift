@@ -12,8 +12,9 @@ package enum K3sFormat: Format {
   package static let signature: Signature = .any(
     .words(K3sKeys.identifyingKeys), "etc/rancher/", .test(isInPlace),
     .all(
-      .key("token"),
+      .key("token", "token-file"),
       .any(.key("server"), .words(K3sKeys.server), .test { $0.file.name == "config.yaml" })),
+    .all(.key("server"), .any(.mark(":6443"), .mark(":9345")), .words(K3sKeys.server)),
     .test { $0.file.path.hasSubstring("/config.yaml.d/") })
 
   package static func detect(_ input: FormatInput) -> Detection {
@@ -23,7 +24,15 @@ package enum K3sFormat: Format {
     else { return .none }
     let isOurs = keys.contains { K3sKeys.identifyingKeys.contains(K3sKeys.bare($0)) }
     if isOurs || isInPlace(input) { return .certain }
-    let hasToken = keys.contains("token") || input.file.path.hasSubstring("/config.yaml.d/")
+    // The token may also be in the environment.
+    let joinsAsServer =
+      keys.contains("server") && keys.contains(where: K3sKeys.server.contains)
+      && input.contains(oneOf: ":6443", ":9345")
+    if joinsAsServer { return .possible }
+
+    let hasToken =
+      keys.contains("token") || keys.contains("token-file")
+      || input.file.path.hasSubstring("/config.yaml.d/")
     // Keys with underscores could belong to any tool, so accept them only in `config.yaml`.
     let isNamed = PathName.base(input.file.path) == "config.yaml"
     let isServer = keys.contains { key in

@@ -64,6 +64,11 @@ struct KindReader {
         gates: gates.value.entries.map { Located("\($0.text)=\($1.text)", $0.valueSpan) },
         at: gates.key.span)
     }
+    if let config = document.entry("runtimeConfig") {
+      let settings = config.value.entries.map { Located("\($0.text)=\($1.text)", $0.valueSpan) }
+      let flag = Flag("runtime-config", of: settings, at: config.key.span)
+      part.add([flag].compactMap(\.self), of: .apiServer, .namedFields([:]), at: config.key.span)
+    }
     readPatches(document, into: &part)
     readNodes(document, named: name, into: &part)
     // The node names are provisional because `kind create cluster --name` overrides the file.

@@ -9,7 +9,7 @@ package enum KopsFields {
   /// The fields whose flag is not simply the field name in kebab case.
   private static let irregularFlagNames: [String: String] = [
     "logFormat": "logging-format", "logLevel": "v",
-    "compactionInterval": "etcd-compaction-interval", "etcdCAFile": "etcd-cafile",
+    "compactionInterval": "etcd-compaction-interval", "etcdCaFile": "etcd-cafile",
     "etcdCertFile": "etcd-certfile", "etcdKeyFile": "etcd-keyfile",
     "apiServerCount": "apiserver-count", "auditLogMaxAge": "audit-log-maxage",
     "auditLogMaxBackups": "audit-log-maxbackup", "auditLogMaxSize": "audit-log-maxsize",

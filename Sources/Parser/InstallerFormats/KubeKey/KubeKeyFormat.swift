@@ -113,7 +113,10 @@ struct KubeKeyConfig {
       if let address = facts.fact(node?["local"]?["address"], name) {
         part.endpoint = address.withPort(port)
       } else if part.nodes.count > 1, let first = part.nodes.first {
-        part.stated.kubeletPath = Located(.machine(first.name), span)
+        // A control-plane node's own /etc/hosts has 127.0.0.1.
+        let hasSeparateWorkers = part.stated.workers?.value != 0
+        part.stated.kubeletPath = Located(
+          hasSeparateWorkers ? .machine(first.name) : .everyServer, span)
       }
     }
   }

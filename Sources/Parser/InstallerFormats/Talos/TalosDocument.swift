@@ -4,8 +4,8 @@ internal import FormatSupport
 internal import Syntax
 
 /// One document of a Talos machine config: the main v1alpha1 document with `machine` and `cluster`,
-/// or one of the documents that replaced its network settings in 1.12 and its Kubernetes settings
-/// in 1.14 (pkg/machinery/config/types/k8s, network).
+/// or one of the documents that replaced its network settings in 1.12, its Kubernetes settings
+/// in 1.14 and its etcd settings in 1.15 (pkg/machinery/config/types/network, k8s, etcd).
 struct TalosDocument {
   static let version = "v1alpha1"
 
@@ -13,7 +13,7 @@ struct TalosDocument {
   static let components: [(kind: String, key: String, component: Component)] = [
     ("KubeAPIServerConfig", "apiServer", .apiServer),
     ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
-    ("KubeSchedulerConfig", "scheduler", .scheduler), ("", "etcd", .etcd),
+    ("KubeSchedulerConfig", "scheduler", .scheduler), ("EtcdMemberConfig", "etcd", .etcd),
   ]
 
   let root: DataNode
@@ -42,7 +42,7 @@ struct TalosDocument {
   }
 
   /// The kinds of the documents that set a component's flags.
-  static let componentKinds = components.map(\.kind).filter { !$0.isEmpty }
+  static let componentKinds = components.map(\.kind)
 
   /// Returns the additional documents of each machine in a stream, by the location of its main document.
   /// They follow that document, unless the stream starts with one of them and ends with a main document.
@@ -253,7 +253,9 @@ enum TalosMachineReader {
 
   /// Returns the sections that can take flags: in a component's own document, or else in the main one.
   private static func flagSections(in documents: [DataNode]) -> [Located<FlagSection>] {
-    let sections = (InstallerConfig.talosDocuments.sections + InstallerConfig.talos.sections)
+    let sections =
+      (InstallerConfig.talosDocuments.sections + [InstallerConfig.talosEtcdSection]
+      + InstallerConfig.talos.sections)
       .compactMap { section in
         documents.first { $0["kind"]?.text == section.documentKind }.map {
           Located(section, $0.span)

@@ -57,7 +57,8 @@ package enum HAProxyFormat: Format {
         header.span)
     }
     let own = pools.flatMap(\.sections) + config.sections.filter(\.isCoreSection)
-    let refused = HAProxyKeywords.problems(of: own.uniqued(by: \.header.span))
+    let keywordProblems = HAProxyKeywords.problems(of: own.uniqued(by: \.header.span))
+    let refused = keywordProblems.filter { !$0.isUnfamiliar }
     result.problems += refused
     // An invalid name that is already reported would be reported again as undefined.
     if result.problems.isEmpty, !layers.isFragment {
@@ -96,6 +97,7 @@ package enum HAProxyFormat: Format {
       })
     result.template = input.controlFlow
     if result.template == nil { part.markConfigurationRejected(at: fault) }
+    result.problems += keywordProblems.filter(\.isUnfamiliar)
     result.parts = [part]
     return result
   }

@@ -261,7 +261,7 @@ enum HAProxyKeywords {
     else {
       return nil
     }
-    return InputProblem("HAProxy does not recognize `\(word.text.prefix(60))`", word.span)
+    return .unfamiliar("HAProxy setting `\(word.text.prefix(60))`", at: word.span)
   }
 
   /// The valueless `bind` options of 1.5 to 3.5 (see `bind_register_keywords`). Those that take a

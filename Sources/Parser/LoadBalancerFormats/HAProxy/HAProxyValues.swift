@@ -25,17 +25,15 @@ enum HAProxyValues {
     }
   }
 
-  private static let balanceAlgorithm = ValueConstraint(
-    "roundrobin, leastconn, source or another algorithm"
-  ) {
-    let known = [
-      "roundrobin", "static-rr", "leastconn", "first", "source", "uri", "url_param", "hdr",
-      "random", "rdp-cookie", "hash", "log-hash", "sticky", "log-sticky",
-    ]
-    return known.contains(String($0.prefix { $0 != "(" }))
-  }
+  private static let balanceAlgorithm = ValueConstraint.choice(
+    "roundrobin static-rr leastconn first source uri url_param hdr random rdp-cookie hash log-hash sticky log-sticky",
+    described: "roundrobin, leastconn, source or another algorithm",
+    mistakes:
+      "rr ip_hash ip-hash least least-connections least_connections leastconnections leastconnection",
+    names: withoutArguments)
   private static let proxyLineConstraints = [
-    "mode": ValueConstraint.choice("tcp http log spop health"), "balance": balanceAlgorithm,
+    "mode": ValueConstraint.choice("tcp http log spop health", mistakes: "udp ssl tls"),
+    "balance": balanceAlgorithm,
     "hash-type": ValueConstraint.choice("consistent map-based"),
     "tcp-request": ValueConstraint.choice("connection content session inspect-delay"),
     "stats": ValueConstraint.choice(
@@ -47,23 +45,23 @@ enum HAProxyValues {
   private static let serverOptionConstraints = [
     "inter": positiveDuration, "fastinter": positiveDuration, "downinter": positiveDuration,
     "slowstart": time,
-    "fall": number(1...Int.max), "rise": number(1...Int.max), "weight": number(0...256),
-    "verify": ValueConstraint.choice("none required"),
-    "on-marked-down": ValueConstraint("shutdown-sessions") { $0 == "shutdown-sessions" },
-    "on-marked-up": ValueConstraint("shutdown-backup-sessions") {
-      $0 == "shutdown-backup-sessions"
-    },
+    "fall": number(1...Int.max), "rise": number(1...Int.max),
+    "weight": number(0...256).withOpenLimit,
+    "verify": ValueConstraint.fixedChoice("none required"),
+    "on-marked-down": .choice("shutdown-sessions"),
+    "on-marked-up": .choice("shutdown-backup-sessions", mistakes: "shutdown-sessions"),
     "observe": ValueConstraint.choice("layer4 layer7"),
     "on-error": ValueConstraint.choice("fastinter fail-check sudden-death mark-down"),
   ]
-  private static let checkStepConstraint = ValueConstraint("expect, send, connect or another step")
-  {
-    let known = [
-      "expect", "send", "connect", "comment", "disable-on-404", "send-state", "set-var",
-      "set-var-fmt", "unset-var",
-    ]
-    return known.contains(String($0.prefix { $0 != "(" }))
+  private static let checkStepConstraint = ValueConstraint.choice(
+    "expect send connect comment disable-on-404 send-state set-var set-var-fmt unset-var",
+    described: "expect, send, connect or another step", mistakes: "GET HEAD status uri meth",
+    names: withoutArguments)
+
+  @Sendable private static func withoutArguments(_ value: String) -> [String] {
+    [String(value.prefix { $0 != "(" })]
   }
+
   /// The options of each health check step, with the number of values that each takes.
   private static let checkStepOptions: [String: (names: [String: Int], usual: String)] = [
     "send": (
@@ -81,7 +79,7 @@ enum HAProxyValues {
   private static let logFacilities = Set(
     "kern user mail daemon auth syslog lpr news uucp cron auth2 ftp ntp audit alert cron2"
       .words(separatedBy: " ") + (0...7).map { "local\($0)" })
-  private static let logLevels = ValueConstraint.choice(
+  private static let logLevels = ValueConstraint.fixedChoice(
     "emerg alert crit err warning notice info debug")
   private static let expectMatchConstraint = ValueConstraint.choice(
     "status string rstatus rstring string-lf hdr fhdr")
@@ -121,7 +119,8 @@ enum HAProxyValues {
     case "mode", "balance", "hash-type", "tcp-request", "stats":
       return proxyLineConstraints[line.keyword]?.problem(of: "HAProxy", word, arguments.first)
     case "use_backend" where arguments.count > 1:
-      return ValueConstraint.choice("if unless").problem(of: "HAProxy", arguments[0], arguments[1])
+      return ValueConstraint.fixedChoice("if unless").problem(
+        of: "HAProxy", arguments[0], arguments[1])
     case "acl" where arguments.count > 1:
       let method = arguments[1]
       return methods.problem(method, String(method.text.prefix { $0 != "(" && $0 != "," }))
@@ -179,12 +178,21 @@ enum HAProxyValues {
     var rest = arguments.dropFirst()
     while let word = rest.popFirst() {
       guard let count = step.names[word.text] else {
-        return ValueConstraint.containsPlaceholder(word.text)
-          ? nil
-          : InputProblem(
-            "HAProxy does not recognize `\(word.text.prefix(60))` here; the syntax is "
-              + "`http-check \(name) \(step.usual)`",
-            word.span)
+        if ValueConstraint.containsPlaceholder(word.text) { return nil }
+
+        // A method or a path lacks its keyword, as it does in `option httpchk`.
+        let isName = word.text.allSatisfy { $0.isLowercase || $0.isNumber || "-_".contains($0) }
+        let isMistake = ["method", "path", "url", "header", "version", "host", "verify", "status"]
+          .contains(word.text)
+        if isName, !isMistake,
+          !step.names.keys.contains(where: { Spelling.isTypo(word.text, of: $0) })
+        {
+          return .unfamiliar("HAProxy setting `\(word.text.prefix(60))`", at: word.span)
+        }
+        return InputProblem(
+          "HAProxy does not recognize `\(word.text.prefix(60))` here; the syntax is "
+            + "`http-check \(name) \(step.usual)`",
+          word.span)
       }
       rest = rest.dropFirst(count)
     }

@@ -28,15 +28,15 @@ struct KeepalivedReader {
   /// The top-level blocks, with misspelled names corrected.
   private let directives: [BlockConfig.Directive]
   private let misspelledBlockProblems: [InputProblem]
-  private var facts: FactReader
+  let facts: FactReader
   /// `vrrp_script` and `vrrp_track_process` blocks by name.
-  private var scripts: [String: BlockConfig.Directive] = [:]
-  private var processes: [String: BlockConfig.Directive] = [:]
+  private(set) var scripts: [String: BlockConfig.Directive] = [:]
+  private(set) var processes: [String: BlockConfig.Directive] = [:]
   /// Whether scripts may be defined in other files.
-  private let mayIncludeScripts: Bool
+  let mayIncludeScripts: Bool
   /// The `vrrp_sync_group` blocks and the directives in `global_defs`.
   private let syncGroups: [BlockConfig.Directive]
-  private let globalDirectives: [BlockConfig.Directive]
+  let globalDirectives: [BlockConfig.Directive]
   /// `$NAME=value` lines, by name.
   private var variables: [String: String] = [:]
 
@@ -142,9 +142,8 @@ struct KeepalivedReader {
     // An instance that enters FAULT takes its whole sync group with it.
     for group in syncGroups.map(Self.members) where group.count > 1 {
       let own = vrrp.indices.filter { group.contains(vrrp[$0].name.value) }
-      guard own.contains(where: { vrrp[$0].tracksService }) else { continue }
-      for index in own where !vrrp[index].tracksService {
-        (vrrp[index].tracksService, vrrp[index].tracksNonScripts) = (true, true)
+      guard own.contains(where: { vrrp[$0].mayNoticeProxyFailure }) else { continue }
+      for index in own where !vrrp[index].mayNoticeProxyFailure {
         vrrp[index].tracksOutsideState = true
       }
     }
@@ -171,7 +170,11 @@ struct KeepalivedReader {
     instance.isIncomplete = children.contains {
       $0.name.hasPrefix("include") || $0.name.hasPrefix("@")
     }
-    for directive in children { read(directive, into: &instance) }
+    // A check is read after the addresses that it may probe.
+    let isTracking: (BlockConfig.Directive) -> Bool = { $0.name.hasPrefix("track_") }
+    for directive in children.filter({ !isTracking($0) }) + children.filter(isTracking) {
+      read(directive, into: &instance)
+    }
     if let line = block.last("nopreempt"), block.last("state")?.argument?.text == "MASTER" {
       let why =
         "keepalived ignores `nopreempt` with `state MASTER`; set `state BACKUP` on every machine"
@@ -210,7 +213,7 @@ struct KeepalivedReader {
     guard let first = ignored.first else { return }
     instance.ignoredScript = first.name
     instance.scripts.removeAll { ($0.weight.value ?? 0) != 0 }
-    instance.tracksService = instance.tracksNonScripts || !instance.scripts.isEmpty
+
   }
 
   /// Whether the instance is in strict mode, which ignores the password (`keepalived -t` prints "Ignoring").
@@ -254,28 +257,8 @@ struct KeepalivedReader {
       instance.unicastPeers = Located(
         addresses(directive, &instance.hasUnknownAddresses), directive.nameSpan)
     case "authentication": instance.authentication = authentication(directive)
-    case "track_script":
-      // keepalived ignores a script that no file defines.
-      let children = (directive.children ?? []).filter { child in
-        mayIncludeScripts || child.name.hasPrefix("include") || scripts[child.name] != nil
-      }
-      instance.tracksService = instance.tracksService || !children.isEmpty
-      instance.scripts += children.map { script($0, scripts) }
-    case "track_process":
-      // The default weight is 0, which puts the instance into FAULT when the process exits.
-      let watched = (directive.children ?? []).filter {
-        mayIncludeScripts || processes[$0.name] != nil
-      }
-      .map { script($0, processes) }
-      if watched.isEmpty, directive.children?.isEmpty == false { return }
-      let weighted = watched.filter { ($0.weight.value ?? 0) != 0 }
-      instance.scripts += weighted
-      instance.tracksService = true
-      instance.tracksNonScripts =
-        instance.tracksNonScripts || watched.isEmpty || weighted.count < watched.count
-    case "track_file", "track_bfd":
-      instance.tracksService = true
-      (instance.tracksNonScripts, instance.tracksOutsideState) = (true, true)
+    case "track_script", "track_process": readTracking(directive, into: &instance)
+    case "track_file", "track_bfd": instance.tracksOutsideState = true
     default: break
     }
   }
@@ -309,48 +292,6 @@ struct KeepalivedReader {
       return .unknown("the password is an unresolved placeholder")
     }
     return .stated("\(type) \(String(decoding: text.value.utf8.prefix(8), as: UTF8.self))", place)
-  }
-
-  /// Resolves a `track_script` entry such as `chk_haproxy weight -20` against its definition.
-  private mutating func script(
-    _ directive: BlockConfig.Directive, _ blocks: [String: BlockConfig.Directive]
-  ) -> VRRPScript {
-    var script = VRRPScript(name: Located(directive.name, directive.nameSpan))
-    guard let block = blocks[directive.name] else {
-      script.weight = .unknown("the vrrp_script is not defined in this file")
-      script.interval = .unknown("the vrrp_script is not defined in this file")
-      return script
-    }
-    if let word = block.last("interval")?.argument {
-      script.interval = value(word, Self.milliseconds)
-    }
-    if let word = block.last("fall")?.argument { script.fall = value(word) { Int($0) } }
-    // No result depends on `rise`, but a placeholder in it is reported.
-    if let word = block.last("rise")?.argument { _ = known(word) }
-    script.check = block.last("script").flatMap(Self.request)
-    let text = block.last("script").map { KeepalivedScript($0, besides: facts.input) }
-    script.probesOnlyAPIServer = text?.probesOnlyAPIServer == true
-    script.checksOnlyProxy = text?.checksOnlyProxy == true
-    script.localPorts = text?.localPorts
-    script.watchesBackends = block.name == "vrrp_track_process" ? false : text?.watchesBackends
-    if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
-      let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
-    {
-      script.asked = EndpointURL.parse(String(url)).map { Located($0.host, word.located.span) }
-    }
-    if let weight = block.last("weight") { script.weight = self.weight(weight.words) }
-    if directive.words.count > 2, directive.words[1].text == "weight" {
-      script.weight = weight(Array(directive.words.dropFirst()))
-    }
-    return script
-  }
-
-  /// Parses `weight -20`. The weight is unknown with `reverse`, which swaps success and failure.
-  private mutating func weight(_ words: [ConfigWord]) -> Fact<Int> {
-    if words.contains(where: { $0.text == "reverse" }) {
-      return .unknown("the script is tracked with `reverse`")
-    }
-    return value(words.dropFirst().first) { Self.number($0, in: -253...253) }
   }
 
   // MARK: Values

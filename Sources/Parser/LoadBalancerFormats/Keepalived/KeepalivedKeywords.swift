@@ -62,7 +62,7 @@ enum KeepalivedKeywords {
   private static let positiveInteger = ValueConstraint.number(1...Int.max)
   /// The valid values of each keyword, and what keepalived does with an invalid one.
   private static let values: [String: (form: ValueConstraint, consequence: String)] = [
-    "state": (.choice("MASTER BACKUP"), ", so the instance starts as BACKUP"),
+    "state": (.fixedChoice("MASTER BACKUP"), ", so the instance starts as BACKUP"),
     "virtual_router_id": (.number(1...255), ", so the instance will not start"),
     "priority": (.number(1...255), ", and uses 100 instead"),
     "advert_int": (
@@ -71,7 +71,7 @@ enum KeepalivedKeywords {
       },
       ", and uses 1 instead"
     ),
-    "auth_type": (.choice("PASS AH"), ", so authentication is disabled"),
+    "auth_type": (.fixedChoice("PASS AH"), ", so authentication is disabled"),
     "interface": (ValueConstraint("an interface name") { _ in true }, ""),
     // A trailing prefix length is harmless.
     "unicast_src_ip": (
@@ -92,7 +92,7 @@ enum KeepalivedKeywords {
     "interval": (positiveInteger, ", and uses 1 instead"),
     "fall": (positiveInteger, ", and uses 1 instead"),
     "rise": (positiveInteger, ", and uses 1 instead"),
-    "timeout": (.number(0...4294), ", and ignores the line"),
+    "timeout": (.number(0...4294).withOpenLimit, ", and ignores the line"),
     "weight": (.number(-253...253), ", so the check does not affect the priority"),
   ]
 

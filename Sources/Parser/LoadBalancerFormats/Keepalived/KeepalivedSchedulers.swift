@@ -14,7 +14,7 @@ extension FactReader {
       default: continue
       }
       guard let word = line.words.first, let value = line.argument,
-        let problem = ValueConstraint.choice(choices).problem(
+        let problem = ValueConstraint.fixedChoice(choices).problem(
           of: "keepalived", word, value, ", and ignores the line")
       else { continue }
       mark(value.located, .ignoredSetting(problem.message, losesFlags: false))

@@ -15,34 +15,31 @@ struct KeepalivedScript {
     "curl", "wget", "socat", "openssl", "kubectl", "source", "python3", "stat",
   ]
 
-  /// The commands whose exit status does not depend on any check.
-  private static let successes: Set<Substring> = ["echo", "printf", "logger", "true", ":", "exit"]
-
   private let words: [Substring]
-  /// The words of the last statement, or of its last alternative.
-  private let lastCommand: [Substring]
-  /// Whether a request is followed by `|| true`.
-  private let discardsFailure: Bool
+  /// What the script does once the service behind the VIP is gone.
+  let reaction: VRRPScript.Reaction
+  private let subjects: Set<CheckScenario.Subject>
+  /// Returns what the script does while the proxy has no live backend.
+  private let reactionToBackends: () -> VRRPScript.Reaction
   /// The ports that the script probes on its own machine, if they are known.
   let localPorts: Located<[Int]>?
   /// Whether the directive has a single command with a port, such as `nc -z localhost 6443`.
   private let isSingleProbe: Bool
 
-  init(_ directive: BlockConfig.Directive, besides input: FormatInput) {
+  init(_ directive: BlockConfig.Directive, besides input: FormatInput, in scenario: CheckScenario) {
     let command = directive.arguments.flatMap { $0.text.split(separator: " ") }
-    let file =
-      command.count == 1 ? input.peek(input.directory + PathName.base("\(command[0])")) : nil
+    let file = command.count == 1 ? scenario.script(PathName.base("\(command[0])")) : nil
     let lines = file.map { file in file.lines.map { file.text($0).prefix { $0 != "#" } } }
     words = lines?.flatMap(Self.words) ?? command
 
-    let lastLine =
-      lines?.last { !$0.allSatisfy(\.isWhitespace) } ?? command.joined(separator: " ")[...]
-    let lastStatement = lastLine.split(separator: ";").last ?? ""
-    lastCommand = Self.words(in: lastStatement.split(separator: "||").last ?? "")
-    discardsFailure = (lines ?? []).contains { line in
-      let alternative = Self.words(in: line.split(separator: "||").dropFirst().last ?? "")
-      return line.contains("https://") && ["true", ":"].contains(alternative.first)
+    let text = MappedText(command.joined(separator: " ").utf8, from: directive.span)
+    (reaction, subjects) = scenario.outcome(of: text)
+    reactionToBackends = {
+      var scenario = scenario
+      scenario.failure = .backends
+      return scenario.outcome(of: text).reaction
     }
+
     localPorts = ProbedPorts.read(directive, besides: input)
     isSingleProbe =
       command.contains { $0.hasSubstring("\(StandardPort.apiServer)") }
@@ -69,7 +66,7 @@ struct KeepalivedScript {
         && ["/healthz", "/livez", "/readyz", "/version", ":\(StandardPort.apiServer)"].contains(
           where: word.hasSubstring)
     }
-    if requestsAPI { return discardsFailure || ignoresFailedRequest ? nil : true }
+    if requestsAPI { return reactionToBackends().isNoticed ? true : nil }
 
     let programs = Set(words.map { $0.split(separator: "/").last ?? "" })
     let mayRequest =
@@ -81,20 +78,9 @@ struct KeepalivedScript {
     return !mayRequest && isLocalCheck ? false : nil
   }
 
-  /// Whether the exit status comes from a later command, as in `curl … || echo down`.
-  private var ignoresFailedRequest: Bool {
-    let exitsOnFailure = zip(words, words.dropFirst()).contains { word, next in
-      word == "exit" && next != "0" || word == "set" && next.hasPrefix("-e")
-    }
-    guard !exitsOnFailure, !words.contains("keepalived"),
-      !lastCommand.contains(where: { $0.hasPrefix("https://") }),
-      let program = lastCommand.first?.split(separator: "/").last
-    else { return false }
-    return Self.successes.contains(program) || Self.otherChecks.contains(program)
-  }
-
-  /// Whether every probe is a request to the API server's port on the same machine.
+  /// Whether every probe looks for the API server's process, or is a request to its port on the same machine.
   var probesOnlyAPIServer: Bool {
+    if subjects == [.apiServer] { return true }
     if isSingleProbe, localPorts?.value == [StandardPort.apiServer] { return true }
 
     let urls = words.filter { $0.hasSubstring("://") }.map { EndpointURL.parse(String($0)) }

@@ -20,7 +20,8 @@ package enum NginxFormat: Format {
       EtcdProxy(listenAddresses: $0.listenAddresses, backends: $0.servers.map(\.address))
     }
     guard !known.isEmpty else { return .ofEtcdProxies(etcdProxies, format: .nginx) }
-    let refused = NginxKeywords.problems(of: source.directives)
+    let keywordProblems = NginxKeywords.problems(of: source.directives)
+    let refused = keywordProblems.filter { !$0.isUnfamiliar }
     // Skip unused upstreams and `proxy_pass` targets that nginx rejects.
     let used = known.filter { pool in
       !pool.isUnused && !refused.contains { $0.span == pool.name.span }
@@ -36,7 +37,7 @@ package enum NginxFormat: Format {
             + "upstream; the rest "
             + "were skipped", place)
       }
-    result.problems += refused
+    result.problems += keywordProblems
     var reader = NginxReader(input)
     var part = reader.part(of: pools)
     part.stated.etcdProxies = etcdProxies

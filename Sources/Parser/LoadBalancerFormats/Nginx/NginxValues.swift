@@ -10,7 +10,7 @@ enum NginxValues {
     return !digits.isEmpty && units.contains(String(text.dropFirst(digits.count)))
   }
   private static let count = ValueConstraint.number(0...Int.max)
-  private static let onOffConstraint = ValueConstraint.choice("on off")
+  private static let onOffConstraint = ValueConstraint.fixedChoice("on off")
   private static let network = ValueConstraint("an address, a network or `all`") { text in
     ["all", "unix:"].contains(text) || IPAddress.parse(text) != nil || IPNetwork(text) != nil
   }
@@ -162,7 +162,7 @@ enum NginxValues {
   /// Returns the problem with the level argument of `error_log`, if any.
   static func level(of log: BlockConfig.Directive) -> InputProblem? {
     guard log.words.count > 2 else { return nil }
-    return ValueConstraint.choice("debug info notice warn error crit alert emerg")
+    return ValueConstraint.fixedChoice("debug info notice warn error crit alert emerg")
       .problem(of: "nginx", log.words[0], log.words[2])
   }
 
@@ -176,6 +176,9 @@ enum NginxValues {
         return nil
       }
       if parts.count == 2, vendorParameters.contains(name) { return nil }
+      if isUnfamiliar(name, among: valuelessParameters.union(serverParameterConstraints.keys)) {
+        return .unfamiliar("nginx setting `\(name.prefix(60))`", at: word.span)
+      }
       guard parts.count == 2, let form = serverParameterConstraints[name] else {
         return InputProblem(
           "nginx does not recognize the parameter `\(name.prefix(60))` here", word.span)
@@ -270,10 +273,24 @@ enum NginxValues {
       !listenParameters.contains(String($0.text.prefix { $0 != "=" }))
         && !ValueConstraint.containsPlaceholder($0.text)
         || !isHTTP && ["http2", "quic", "spdy"].contains($0.text)
-    }.map {
-      InputProblem(
-        "nginx does not recognize the `listen` parameter `\($0.text.prefix(60))`", $0.span)
+    }.map { word in
+      let name = String(word.text.prefix { $0 != "=" })
+      return isUnfamiliar(name, among: listenParameters)
+        ? .unfamiliar("nginx setting `\(name.prefix(60))`", at: word.span)
+        : InputProblem(
+          "nginx does not recognize the `listen` parameter `\(word.text.prefix(60))`", word.span)
     }
+  }
+
+  /// The parameters that are often copied from HAProxy, or that nginx implies.
+  private static let mistakenParameters: Set<String> = [
+    "check", "inter", "fall", "rise", "maxconn", "tcp",
+  ]
+
+  /// Returns whether a parameter is neither known, nor a typo, nor a known mistake.
+  private static func isUnfamiliar(_ name: String, among known: Set<String>) -> Bool {
+    name.first?.isLetter == true && !mistakenParameters.contains(name)
+      && !known.contains { Spelling.isTypo(name, of: $0) }
   }
 
   /// Validates an address such as `10.0.0.1:6443`, `api`, `[::1]:6443` or `unix:/run/x`.

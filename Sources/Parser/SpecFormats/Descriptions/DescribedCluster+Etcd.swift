@@ -170,7 +170,9 @@ extension DescribedCluster {
   /// Assumes stacked etcd, unless `--etcd-servers` lists remote hosts and none is a control-plane node.
   private mutating func inferTopologyFromEndpoints() {
     // A spec's `datastore` replaces etcd.
-    guard let nodes = lists[.nodes], description.spec["datastore"] == nil else { return }
+    guard let nodes = lists[.nodes], description.spec["datastore"] == nil,
+      description.datastore == nil
+    else { return }
 
     let remoteEndpoints = etcdEndpoints.filter { EndpointURL.parse($0.value)?.isLoopback == false }
     let listsNode = remoteEndpoints.contains { endpoint in

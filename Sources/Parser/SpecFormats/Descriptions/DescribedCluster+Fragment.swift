@@ -35,6 +35,7 @@ extension DescribedCluster {
     part.stated.lacksHeader = description.isPlainSpec && spec["name"] != nil
     part.stated.isDescription = !part.stated.lacksHeader
     part.stated.environment = description.environment
+    part.stated.otherDatastore = part.stated.otherDatastore ?? description.datastore
     part.stated.workers = part.stated.workers ?? description.workers
     part.stated.marks += spec.marks.uniqued
     if let conflictingComponentMark { part.stated.marks.append(conflictingComponentMark) }

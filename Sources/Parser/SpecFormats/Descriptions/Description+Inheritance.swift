@@ -19,6 +19,7 @@ extension Description {
     takeoverLimit = takeoverLimit ?? outer.takeoverLimit
     endpointPolicy = endpointPolicy ?? outer.endpointPolicy
     tool = tool ?? outer.tool
+    if topologies.isEmpty, spec["datastore"] == nil { datastore = datastore ?? outer.datastore }
     workers = workers ?? outer.workers
     if header.isEmpty { header = outer.header }
     namesKubernetes = namesKubernetes || outer.namesKubernetes

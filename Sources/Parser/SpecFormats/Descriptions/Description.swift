@@ -25,6 +25,8 @@ package struct Description {
   package var topologies: [Located<EtcdCluster.Topology>] = []
   /// The entries whose key names a topology, but whose value has no members.
   var emptyTopologies: [DescriptionReader.Entry] = []
+  /// The database that replaces etcd.
+  var datastore: Located<String>?
   var endpointPolicy: Located<EndpointPolicy>?
   package var workers: Located<Int>?
   var lists: [MachineList] = []

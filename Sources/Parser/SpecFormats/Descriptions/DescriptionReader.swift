@@ -92,7 +92,7 @@ package struct DescriptionReader {
     let keyTerms = KeyTerms(entry.key.text)
     let scope = outer.entering(keyTerms ?? KeyTerms(), at: entry.key)
     guard !shouldSkip(entry, keyTerms, in: outer) else { return }
-    if readManagingTool(entry, outer) { return }
+    if readManagingTool(entry, outer) || readDatastore(entry, outer) { return }
 
     // These three recognize their own keys, even with words that are not in the vocabulary.
     if readBGP(entry, scope) || readSetting(entry, keyTerms, outer) || readGoal(entry, outer) {

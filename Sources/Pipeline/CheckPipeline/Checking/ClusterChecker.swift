@@ -149,7 +149,9 @@ final class CheckedCluster: Sendable {
     cluster = view.cluster
     profile = view.profile
     requirements = assessment.requirements
-    acceptsSingleDomain = assessment.cluster.levels.contains(where: assessment.acceptsSingleDomain)
+    acceptsSingleDomain = assessment.cluster.levels.contains {
+      assessment.domainRisk(at: $0) == .assumed
+    }
     self.findings = findings
     self.report = report
   }

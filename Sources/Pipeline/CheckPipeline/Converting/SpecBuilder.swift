@@ -109,7 +109,7 @@ package struct SpecBuilder {
   /// The profile that the input implies, and that a spec has to state.
   private var impliedProfile: Profile? {
     switch ProfileChoice.labReason(for: cluster) {
-    case .kind, .environment, .singleNode: .lab
+    case .containers, .environment, .name, .singleNode: .lab
     case .noSecondNode, nil: nil
     }
   }

@@ -153,7 +153,7 @@ package enum InputReporter {
     case .refusedValue: what = "kubeadm rejects `\(mark.text.prefix(60))`"
     case .misspelledFlag(let program, _):
       what = "`\(mark.text.prefix(60))` is not a flag of \(program)"
-    case .ignoredSetting(let why, _), .upgradeBlocker(let why): what = why
+    case .ignoredSetting(let why, _), .upgradeBlocker(let why), .unfamiliar(let why): what = why
     case .overruledFlag: what = "--\(mark.text) is ignored because a config file is used"
     case .ignoredKey, .keyOfOtherVersion: what = "`\(mark.text.prefix(60))` is not a valid key here"
     case .unreadKey: what = "`\(mark.text)` was not read"

@@ -125,10 +125,16 @@ package struct RuleSettings: Sendable {
     let declaring = declared.flatMap { configurations[$0.span.file] }
     let all = [declaring].compactMap(\.self) + cluster.files.compactMap { configurations[$0] }
     return all.uniqued(by: \.path).map { configuration in
-      let entries = configuration.path == declaring?.path ? configuration.clusters : []
-      let own = entries.filter { $0.name.value == declared?.value }.map(\.policy)
+      let own = configuration.path == declaring?.path ? entryPolicies(of: cluster) : []
       return (configuration, configuration.policies(forFiles: paths) + own)
     }
+  }
+
+  /// Returns the policies in the cluster's own entry under `clusters`.
+  func entryPolicies(of cluster: Cluster) -> [Policy] {
+    guard let name = cluster.stated.declaration?.name else { return [] }
+    return (configurations[name.span.file]?.clusters ?? []).filter { $0.name.value == name.value }
+      .map(\.policy)
   }
 
   /// Returns the absolute paths of the cluster's files that have a config.

@@ -297,7 +297,8 @@ package struct ClusterReport: Sendable {
     let isChosen = cluster.stated.selectedProfile != nil || cluster.stated.profile?.value != nil
     guard !isChosen, let labReason else { return "lab" }
     return switch labReason {
-    case .kind: "lab, because kind runs all nodes on one machine"
+    case .containers(let tool): "lab, because \(tool) runs all nodes on one machine"
+    case .name: "lab, because it has one control-plane node and a non-production name"
     case .environment(let name): "lab, because the environment is \(Visible.text(name))"
     case .singleNode: "lab, because there is only one control-plane node"
     case .noSecondNode: "lab, because the config has no endpoint or joining node"

@@ -24,7 +24,9 @@ extension CheckReport {
     let isRelaxed = changesRules || findings.contains { $0.severity == .error && !$0.failsRun }
 
     return marked.compactMap { report in
-      if report.profile == .lab || report.labReason == .kind { return (report.name, .lab) }
+      if report.profile == .lab || report.cluster.containerTool != nil {
+        return (report.name, .lab)
+      }
 
       let hasAcceptedError = accepted[report.name, default: []].contains {
         $0.severity == .error || $0.isGuess

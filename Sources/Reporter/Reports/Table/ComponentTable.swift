@@ -228,8 +228,10 @@ struct ComponentTable {
       return "not all of them route to every API server"
     }
     let mayKeepVIP = used.contains { balancer in
-      guard let reaction = cluster.vrrpHold(of: balancer)?.onProxyFailure else { return false }
-      return reaction != .givesUp
+      guard let reaction = cluster.vrrpCandidate(of: balancer)?.instance.onProxyFailure else {
+        return false
+      }
+      return reaction != .releases
     }
     return mayKeepVIP ? "the VIP stays on a machine whose proxy has stopped" : nil
   }

@@ -11,7 +11,7 @@ public struct MappedText: Sendable, Hashable {
   public init(anchor: Span) { self.anchor = anchor }
 
   /// Creates a text whose bytes share one source span.
-  init(_ bytes: some Sequence<UInt8>, from place: Span) {
+  public init(_ bytes: some Sequence<UInt8>, from place: Span) {
     anchor = place
     append(bytes, from: place)
   }

@@ -24,6 +24,14 @@ public struct ShellCommand: Sendable {
     public let name: String
     public let value: Word
     public let span: Span
+
+    /// Returns `nil` unless the word has the form `NAME=value`.
+    public init?(_ word: Word) {
+      guard let equals = word.equalsSign else { return nil }
+      name = word.text.string(0..<equals)
+      value = word.slice(equals + 1..<word.text.count)
+      span = word.span
+    }
   }
 
   /// A redirection such as `>file`.

@@ -92,7 +92,7 @@ struct ShellReader {
       if current.words.isEmpty, current.assignments.isEmpty, !word.isQuoted, isKeyword(word) {
         continue
       }
-      if current.words.isEmpty, let assignment = assignment(word) {
+      if current.words.isEmpty, let assignment = ShellCommand.Assignment(word) {
         current.assignments.append(assignment)
       } else {
         current.words.append(word)
@@ -144,14 +144,6 @@ struct ShellReader {
       return true
     case "then", "elif", "else", "do", "!": return true
     default: return false
-    }
-  }
-
-  private func assignment(_ word: Word) -> ShellCommand.Assignment? {
-    word.equalsSign.map { equals in
-      .init(
-        name: word.text.string(0..<equals), value: word.slice(equals + 1..<word.text.count),
-        span: word.span)
     }
   }
 
@@ -232,7 +224,7 @@ struct ShellReader {
     switch first {
     case "export", "declare", "local", "readonly", "typeset":
       for word in command.words.dropFirst() {
-        if let assignment = assignment(word) { set(assignment.name, assignment.value) }
+        if let assignment = ShellCommand.Assignment(word) { set(assignment.name, assignment.value) }
       }
     case "for", "select", "read", "unset", "mapfile", "readarray", "getopts":
       for word in command.words.dropFirst() { markUnknown(word.text.string) }

@@ -11,6 +11,9 @@ public struct InputProblem: Hashable, Sendable {
   public var misread: Span?
   /// The key, if the problem is that a mapping has it twice. Some programs only warn about that.
   public var duplicateKey: String?
+  /// Whether the problem is only that a name or a value is not on haplan's list for another program.
+  /// A newer release may have added it, so the file is still read, and a rule reports a warning.
+  public private(set) var isUnfamiliar = false
 
   /// A message attached to a related location.
   public struct Note: Hashable, Sendable {
@@ -28,5 +31,13 @@ public struct InputProblem: Hashable, Sendable {
     self.span = span
     self.related = related
     self.misread = misread
+  }
+
+  /// Returns the problem for an unfamiliar name or value. `what` is a phrase such as "HAProxy setting `x`".
+  public static func unfamiliar(_ what: String, meant: String? = nil, at span: Span) -> InputProblem
+  {
+    var problem = InputProblem("unrecognized \(what)\(Spelling.hint(meant))", span)
+    problem.isUnfamiliar = true
+    return problem
   }
 }

@@ -25,6 +25,14 @@ public enum Spelling {
     meant.map { "; did you mean `\($0)`?" } ?? ""
   }
 
+  /// Returns whether a word is too close to `meant` to be a new name: apart from case and separators,
+  /// they differ by at most two edits, other than a prefix such as `no`.
+  public static func isTypo(_ word: String, of meant: String) -> Bool {
+    let bare = [word, meant].map { $0.inLowercase.filter { $0 != "-" && $0 != "_" } }
+    let differsByPrefix = bare[0].dropFirst(2) == bare[1] || bare[1].dropFirst(2) == bare[0]
+    return !differsByPrefix && isWithin(2, bare[0], bare[1])
+  }
+
   /// Returns whether the edit distance between two words is at most `limit`.
   public static func isWithin(_ limit: Int, _ left: String, _ right: String) -> Bool {
     passesPrefilter(within: limit, letters(of: left), letters(of: right))

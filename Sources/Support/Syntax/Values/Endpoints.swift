@@ -10,6 +10,8 @@ public enum StandardPort {
   public static let etcd = 2379
   /// The etcd peer port.
   public static let etcdPeer = 2380
+  /// The default port of `etcd gateway` and `etcd grpc-proxy`.
+  public static let etcdGateway = 23790
 }
 
 /// A `host`, `host:port`, `[address]:port` or bare IPv6 address.

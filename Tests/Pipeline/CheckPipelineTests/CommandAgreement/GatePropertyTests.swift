@@ -83,10 +83,10 @@ import Testing
     let design = Design(&random)
     let severity = try worstFinding(of: design)
     for worse in design.worse {
-      // A cluster that meets its requirements in one zone is assumed to be there by design.
+      // A cluster in one zone is taken to be there by design. `diff` catches the move.
       let cluster = try #require(
         CheckedDirectory.check([("cluster.yaml", worse.text)]).1.clusters.first)
-      if Assessment(cluster).acceptsSingleDomain(at: "zone"), cluster.stated.requirements != nil {
+      if [.assumed, .singleDomain].contains(Assessment(cluster).domainRisk(at: "zone")) {
         continue
       }
       #expect(try worstFinding(of: worse) >= severity, "\(design.text)\n\(worse.text)")

@@ -156,6 +156,13 @@ import Testing
           goal: takeover),
       ],
       edit: ("duration: 20s", "duration: 2m")),
+    Doubtful(
+      kind: "etcdProxy",
+      files: [
+        (kubeadm.0, kubeadm.1 + "etcd: {external: {endpoints: [\"http://10.8.0.50:2379\"]}}\n"),
+        entry(".", ", control-planes: 3"),
+      ] + (1...3).map { etcdUnit($0, listing: [1, 2, 3]) },
+      edit: ("50:2379", "1:2379\", \"http://10.8.0.2:2379\", \"http://10.8.0.3:2379")),
   ]
 
   /// Returns `nil` for the kinds that leave no requirement unproven that the model meets.
@@ -171,6 +178,7 @@ import Testing
     case .unreadKey: "unreadKey"
     case .clientPath, .vipHolder: "clientPath"
     case .finding: "finding"
+    case .etcdProxy: "etcdProxy"
     case .sample, .starter, .vrrpPriority, .dependencyPlacement: nil
     }
   }
@@ -362,7 +370,7 @@ import Testing
       ("prod-eu", Environment.production), ("k8sprod", .production), ("live", .production),
       ("pre-prod", .preproduction), ("preprod2", .preproduction),
       ("non_production", .nonproduction),
-      ("live/stage", .staging), ("dev1", .development), ("products", nil), ("homelab", nil),
+      ("live/stage", .staging), ("dev1", .development), ("products", nil), ("homelab", .lab),
     ] as [(String, Environment?)])
   func `every reader gets the same environment from a name`(name: String, environment: Environment?)
   {

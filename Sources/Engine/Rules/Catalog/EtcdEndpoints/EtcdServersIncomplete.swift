@@ -163,16 +163,19 @@ struct EtcdServersIncomplete: Rule {
   private func shortListViolation(of server: APIServer, voterCount: Int, _ view: ClusterView)
     -> Violation?
   {
-    // A single unresolved endpoint may be a load balancer in front of all members.
+    // A single unresolved endpoint may be a load balancer in front of all members, unless it is numbered like one of them.
     let endpoints = server.servers.endpoints
-    guard endpoints.count(where: \.isUnresolved) > 1 else { return nil }
+    let isOneMember =
+      endpoints.count == 1 && endpoints[0].doubt == .unresolved
+      && endpoints[0].url.map { Self.isMemberName($0.host) } == true
+    guard isOneMember || endpoints.count(where: \.isUnresolved) > 1 else { return nil }
 
     let listedCount = Set(endpoints.map(\.text.value)).count
     guard listedCount < voterCount, let span = server.servers.span else { return nil }
 
     let missingCount = voterCount - listedCount
     var violation = Violation(
-      "only \(listedCount) endpoints are listed for \(voterCount) etcd members, so the API server "
+      "only \(Words.counted(listedCount, "endpoint")) \(isOneMember ? "is" : "are") listed for \(voterCount) etcd members, so the API server "
         + "cannot fail over to the rest", of: view.title(of: server), at: span)
     violation.label = "missing \(Words.counted(missingCount, "member"))"
     violation.risk = Risk(extent: missingCount)
@@ -182,6 +185,22 @@ struct EtcdServersIncomplete: Rule {
     violation.grade = Self.partialListGrade
     violation.dependsOnMembers = true
     return violation
+  }
+
+  /// Returns whether a host name ends in a machine's number, as `etcd1` does, but neither `etcd-lb1` nor `etcd-dc1`.
+  private static func isMemberName(_ host: String) -> Bool {
+    let name = HostName.shortName(host)
+    let digits = name.reversed().prefix(while: \.isNumber).count
+    let words = name.split { !$0.isLetter }
+    let isShared =
+      words.contains { word in
+        ["lb", "vip", "proxy", "balancer", "gateway"].contains { word.hasSuffix($0) }
+      }
+      || words.last.map {
+        DomainType.suggested(by: String($0))?.has(.linked) == true || $0 == "cluster" || $0 == "v"
+      } == true
+      || !Environment.all(in: String(words.last ?? "")).isEmpty
+    return IPAddress.parse(host) == nil && (1...3).contains(digits) && !isShared
   }
 
   /// Reports a list that has only the local member, which is the usual setup for stacked etcd.

@@ -5,9 +5,12 @@ import Syntax
 struct EtcdServersUnknownEndpoint: Rule {
   private static let allUnknownGrade = Grade.refused.only("none of the endpoints is a member")
 
+  private static let possibleProxyGrade = Grade.warning.only(
+    "the only endpoint may be a load balancer or an etcd gateway")
+
   static let about = RuleMetadata(
     name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints,
-    grades: [.weakness, allUnknownGrade],
+    grades: [.weakness, allUnknownGrade, possibleProxyGrade],
     summary: "An API server lists an endpoint that is not an etcd member.",
     rationale: """
       The endpoint of a removed member delays new connections, and its address may later be \
@@ -29,10 +32,9 @@ struct EtcdServersUnknownEndpoint: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
+    var violations = view.cluster.possibleEtcdProxies.map(possibleProxyViolation)
     // Only a file that lists all members can show that an endpoint is not one of them.
-    guard case .stated(let membersSpan) = view.cluster.etcd.membership else { return [] }
-
-    var violations: [Violation] = []
+    guard case .stated(let membersSpan) = view.cluster.etcd.membership else { return violations }
     var reportedSpans: Set<Span> = []
     for server in view.serversWithStatedLists {
       for endpoint in Self.unknownEndpoints(of: server, view) {
@@ -42,6 +44,16 @@ struct EtcdServersUnknownEndpoint: Rule {
       }
     }
     return violations + surplusViolations(membersSpan: membersSpan, view)
+  }
+
+  private func possibleProxyViolation(_ endpoint: Located<String>) -> Violation {
+    var violation = Violation(
+      "\(endpoint.value) is not an etcd member, so it works only if a load balancer or an etcd gateway listens there",
+      of: Component.apiServer.program, at: endpoint.span)
+    violation.help = "list the members' client URLs, or add the proxy's config to the input"
+    violation.grade = Self.possibleProxyGrade
+    violation.cause = endpoint.value
+    return violation
   }
 
   /// Reports the lists that have more hosts than etcd has members. At least one of those hosts is

@@ -4,7 +4,8 @@ import Syntax
 
 struct APIServerDomainConcentration: Rule {
   static let about = RuleMetadata(
-    name: "apiserver-domain-concentration", category: .failureDomain, grades: [.errorExceptInLab],
+    name: "apiserver-domain-concentration", category: .failureDomain,
+    grades: [.errorExceptInLab, .unrequiredDomain],
     summary: "All API servers are in one failure domain, although the cluster spans several.",
     rationale: """
       Losing that failure domain takes down every API server, even if etcd keeps quorum. API \
@@ -48,6 +49,9 @@ struct APIServerDomainConcentration: Rule {
         "run API servers in at least 2 \(Words.plural(DomainType(level).noun))")
       violation.risk = Risk(level, names: [name])
       violation.basis = cluster.controlPlaneBasis
+      if view.assessment.domainRisk(at: level) == .notRequired {
+        violation.grade = .unrequiredDomain
+      }
       return violation
     }
   }

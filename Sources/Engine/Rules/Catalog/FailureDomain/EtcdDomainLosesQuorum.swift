@@ -5,7 +5,7 @@ internal import Syntax
 struct EtcdDomainLosesQuorum: Rule {
   static let about = RuleMetadata(
     name: "etcd-domain-loses-quorum", category: .failureDomain,
-    grades: [.errorExceptInLab],
+    grades: [.errorExceptInLab, .unrequiredDomain],
     summary: "One failure domain has so many etcd members that losing it loses quorum.",
     rationale: """
       When a zone or rack fails, all the members in it fail together. etcd stays available only if \
@@ -45,6 +45,9 @@ struct EtcdDomainLosesQuorum: Rule {
           "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(DomainType(level).noun)"
         )
         violation.causes = view.causes(ofLosing: [Element(.domain(level), largestDomain.domain)])
+        if view.assessment.domainRisk(at: level) == .notRequired {
+          violation.grade = .unrequiredDomain
+        }
         return violation
       }
     }

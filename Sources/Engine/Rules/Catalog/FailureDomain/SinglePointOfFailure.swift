@@ -4,13 +4,13 @@ import Syntax
 
 /// Reports the `x` summaries that no other rule accounts for, so that none passes silently.
 struct SinglePointOfFailure: Rule {
-  private static let enclosingGrade = Grade.warning.only(
-    "one domain of a secondary type, such as a site around all racks, holds every machine")
+  private static let singleDomainGrade = Grade.warning.only(
+    "the cluster is in one rack, room or zone, and lists no others")
   private static let outageGrade = Grade.refused.only("the control plane is already down")
 
   static let about = RuleMetadata(
     name: "single-point-of-failure", category: .failureDomain,
-    grades: [.error, enclosingGrade, outageGrade],
+    grades: [.error, singleDomainGrade, .unrequiredDomain, outageGrade],
     summary: "Losing one machine or failure domain takes the control plane down.",
     rationale: """
       Replicas protect only against the failures that they do not share: three nodes in one zone, \
@@ -42,12 +42,11 @@ struct SinglePointOfFailure: Rule {
 
   private func singlePointViolations(_ view: ClusterView) -> [Violation] {
     let (cluster, assessment) = (view.cluster, view.correctedAssessment)
-    guard assessment.standing == .fatal else {
-      // A cloud's zones are always in one region, so that is not a finding.
-      return assessment.enclosingDomains.filter { domain in
-        domain.failureClass != .domain("region")
-          && !assessment.acceptsSingleDomain(at: domain.failureClass.name)
-      }.compactMap { violation([$0], grade: Self.enclosingGrade, view) }
+    let losesDomain = cluster.levels.contains {
+      assessment.tolerance(against: .domain($0)).hasSinglePointOfFailure
+    }
+    guard assessment.standing == .fatal || cluster.isControlPlaneComplete && losesDomain else {
+      return []
     }
 
     // Webhooks and certificates have rules of their own for the outages that they cause.
@@ -58,19 +57,24 @@ struct SinglePointOfFailure: Rule {
     let machines = points.filter { $0.failureClass == .machine }
 
     let domainViolations = cluster.levels.compactMap { level -> Violation? in
-      let total = assessment.elements(of: .domain(level)).count
-      guard level != "region" || total > 1,
-        !assessment.acceptsSingleDomain(at: level)
-      else { return nil }
+      guard let grade = Self.grade(for: assessment.domainRisk(at: level)) else { return nil }
 
-      let domains = points.filter { $0.failureClass == .domain(level) }
-      let grade = assessment.hasFatalDomain(at: level) ? Grade.error : Self.enclosingGrade
-      if machines.isEmpty { return violation(domains, grade: grade, view) }
       // A machine that is a single point of failure makes its failure domains one too.
-      return assessment.intendsSingleDomain(at: level)
-        ? nil : violation(domains.filter { isFaultOfPlacement($0, view) }, grade: grade, view)
+      let domains = points.filter {
+        $0.failureClass == .domain(level) && (machines.isEmpty || isFaultOfPlacement($0, view))
+      }
+      return violation(domains, grade: grade, view)
     }
     return [violation(machines, grade: .error, view)].compactMap(\.self) + domainViolations
+  }
+
+  private static func grade(for risk: DomainRisk) -> Grade? {
+    switch risk {
+    case .fault: .error
+    case .notRequired: .unrequiredDomain
+    case .singleDomain: singleDomainGrade
+    case .assumed: nil
+    }
   }
 
   /// Returns whether a failure domain takes down a service by holding several of its replicas.
@@ -137,7 +141,11 @@ struct SinglePointOfFailure: Rule {
     let effect =
       balancers == nil ? effect(ofLosing: first, assessment) : "makes the API unavailable"
     violation.label = "losing \(unnamed == nil ? first.name : "one node") \(effect)"
-    violation.setTopologyHelp(help(first, view))
+    if grade == Self.singleDomainGrade {
+      violation.help = help(first, view)
+    } else {
+      violation.setTopologyHelp(help(first, view))
+    }
     if let cause = assessment.dependencies(stopping: .controlPlane, afterFailing: [first]).first {
       violation.related = [Violation.Related(cause.failure, at: cause.span)]
       // `improve` cannot move a dependency.

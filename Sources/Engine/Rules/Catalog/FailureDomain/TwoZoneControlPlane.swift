@@ -5,7 +5,7 @@ internal import Syntax
 struct TwoZoneControlPlane: Rule {
   static let about = RuleMetadata(
     name: "two-zone-control-plane", category: .failureDomain,
-    grades: [.errorExceptInLab],
+    grades: [.errorExceptInLab, .unrequiredDomain],
     summary: "etcd spans only two failure domains, so losing one of them can lose quorum.",
     rationale: """
       With two zones, one always has at least half of the voting members, and losing that zone \
@@ -47,6 +47,9 @@ struct TwoZoneControlPlane: Rule {
         violation.setTopologyHelp(
           "spread the etcd members over 3 \(places.title(3)), with fewer than half of them in each")
         violation.causes = view.causes(ofLosing: [Element(.domain(level), largestDomain.domain)])
+        if view.assessment.domainRisk(at: level) == .notRequired {
+          violation.grade = .unrequiredDomain
+        }
         return violation
       }
     }

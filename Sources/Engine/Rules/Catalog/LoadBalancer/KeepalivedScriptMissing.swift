@@ -2,12 +2,17 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedScriptMissing: Rule {
+  private static let unknownScriptGrade = Grade.advice.only(
+    "it is unknown whether a script fails with the proxy")
   static let about = RuleMetadata(
-    name: "keepalived-script-missing", category: .loadBalancer, grades: [.weakness],
+    name: "keepalived-script-missing", category: .loadBalancer,
+    grades: [.weakness, unknownScriptGrade],
     summary: "keepalived does not monitor the service behind its virtual IP.",
     rationale: """
       Without a health check, keepalived moves the virtual IP only when the whole machine fails. If \
-      just the proxy exits, the virtual IP stays on a machine that cannot serve requests.
+      just the proxy exits, the virtual IP stays on a machine that cannot serve requests. A script \
+      counts only if it then exits with a nonzero status, or stops keepalived. A later command such as \
+      `echo` or `tee` hides a failure, and `pgrep haproxy` also matches a script named check_haproxy.sh.
       """,
     remedy: "Monitor the proxy with a vrrp_script listed in track_script, or with track_process.",
     sources: ["keepalived.conf(5), track_script", "kubeadm docs/ha-considerations.md"],
@@ -21,15 +26,37 @@ struct KeepalivedScriptMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
+    missingCheckViolations(in: view) + view.cluster.vrrpGroups.compactMap(unknownScriptViolation)
+  }
+
+  private func unknownScriptViolation(in group: VRRPGroup) -> Violation? {
+    let scripts = group.decisiveUnknownScripts
+    guard let name = scripts.first?.name else { return nil }
+
+    let reason =
+      "it is unknown whether \(name.value) fails when the service behind VIP \(group.address) is down"
+    let step =
+      "track a direct check too, such as `pidof haproxy`, or suppress this finding if \(name.value) does fail"
+    var violation = Violation(reason, at: name.span)
+    violation.label = "the script's result could not be determined"
+    violation.related = scripts.dropFirst().map { .init("also here", at: $0.name.span) }
+    violation.help = step
+    violation.grade = Self.unknownScriptGrade
+    violation.doubt = Doubt(reaching: [.clientAccess], reason, step: step, at: name.span)
+    return violation
+  }
+
+  private func missingCheckViolations(in view: ClusterView) -> [Violation] {
+    if view.cluster.balancers.allSatisfy(\.vrrp.isEmpty) { return [] }
     // Another rule reports a script that always fails.
     let failing = Set(view.cluster.unservedPortProbes.map(\.script.name.span))
     var seen: Set<Span> = []
     var found: [(name: String, instance: VRRPInstance)] = []
     for balancer in view.cluster.balancers {
       guard !balancer.isKernelBased || reachesOnlyItsOwnServer(balancer) else { continue }
-      for instance in balancer.vrrp where !instance.tracksService {
+      for instance in balancer.vrrp where !instance.mayNoticeProxyFailure {
         if instance.scripts.contains(where: { failing.contains($0.name.span) }) { continue }
-        guard !instance.isIncomplete, seen.insert(instance.name.span).inserted else { continue }
+        guard seen.insert(instance.name.span).inserted else { continue }
         found.append((balancer.name, instance))
       }
     }
@@ -53,9 +80,15 @@ struct KeepalivedScriptMissing: Rule {
       ? "add a track_script that probes the local proxy" : "remove `weight` from the script"
     if let script = first.instance.bypassingScript {
       violation.label = "does not monitor the proxy"
-      violation.related = [.init("probes port 6443", at: script.span)]
+      violation.related = [.init("probes only the API server", at: script.span)]
       violation.related += found.dropFirst().map { .init("also here", at: $0.instance.name.span) }
       violation.help = "make \(script.value) probe the port that the proxy listens on"
+    } else if let script = first.instance.scripts.first?.name {
+      violation.label = "no check fails with the proxy"
+      violation.related = [.init("still exits 0 if the proxy is down", at: script.span)]
+      violation.related += found.dropFirst().map { .init("also here", at: $0.instance.name.span) }
+      violation.help =
+        "make \(script.value) exit 1 if the proxy is down, or track a check such as `pidof haproxy`"
     }
     if let place = view.cluster.balancers.first(where: reachesOnlyItsOwnServer)?.natSetting {
       violation.notes.append(

@@ -73,9 +73,9 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
       violation.grade = Self.ownAddressGrade
       found.append(violation)
     }
-    let missing = group.members.compactMap { other -> (String, Located<String>)? in
-      guard other.instance.name.span != member.instance.name.span,
-        let address = other.instance.unicastSource ?? other.address,
+    let usesOtherNetwork = usesOtherNetwork(group)
+    let missing = group.peers(of: member).compactMap { other -> (String, Located<String>)? in
+      guard let address = other.instance.unicastSource ?? (usesOtherNetwork ? nil : other.address),
         !listed.contains(HostName.key(address.value))
       else { return nil }
       return (other.name, address)
@@ -91,7 +91,23 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
       violation.related = missing.map { .init("\($0.0)'s address", at: $0.1.span) }
       violation.help = "add \(addresses) to unicast_peer"
       found.append(violation)
+    } else if usesOtherNetwork, listed.count < group.members.count - 1 {
+      var violation = Violation(
+        "unicast_peer on \(member.name) lists only \(listed.count) of \(group.members.count - 1) peers, so VIP \(group.address) is claimed twice "
+          + "while \(member.name) is MASTER", at: peers.span)
+      violation.help = "list every other machine in unicast_peer"
+      found.append(violation)
     }
     return found
+  }
+
+  /// Returns whether VRRP runs on a network of its own, to which none of the nodes' addresses belongs.
+  private func usesOtherNetwork(_ group: VRRPGroup) -> Bool {
+    let addresses = group.members.compactMap(\.address?.value)
+    let listed = group.members.flatMap { $0.instance.unicastPeers?.value ?? [] }
+    return !addresses.isEmpty
+      && !listed.contains { peer in
+        addresses.contains { $0 == peer.value || HostName.areInSameSubnet($0, peer.value) }
+      }
   }
 }

@@ -54,12 +54,11 @@ struct KeepalivedWeightIneffective: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.vrrpGroups.flatMap { group -> [Violation] in
       if let violation = probesVIP(group) { return [violation] }
-      guard let holder = group.holder else { return [] }
-      return group.members[holder].instance.scripts.compactMap { script in
-        group.failoverBlocker(of: script, at: holder).flatMap {
-          violation(group, holder, script, $0)
-        }
-      }
+      // Machines with the same priority usually share their config, so one finding covers them.
+      let violations = group.strandingHolders.compactMap { violation(of: $0, in: group) }
+      guard var first = violations.first else { return [] }
+      for other in violations.dropFirst() { first.merge(other) }
+      return [first]
     }
   }
 
@@ -84,35 +83,43 @@ struct KeepalivedWeightIneffective: Rule {
     return violation
   }
 
-  private func violation(
-    _ group: VRRPGroup, _ holder: Int, _ script: VRRPScript,
-    _ failoverBlocker: VRRPGroup.FailoverBlocker
-  ) -> Violation? {
-    guard case .stated(let weight, let span) = script.weight else { return nil }
-    let member = group.members[holder]
-    let others = group.members.enumerated().filter { $0.offset != holder }.map(\.element)
+  /// Returns `nil` if no check of the holder fails, which keepalived-script-missing reports.
+  private func violation(of holder: VRRPGroup.Member, in group: VRRPGroup) -> Violation? {
+    let scripts = holder.instance.decidingScripts
+    guard let script = scripts.max(by: { abs($0.weight.value ?? 0) < abs($1.weight.value ?? 0) }),
+      case .stated(let weight, let span) = script.weight,
+      case .keeps(let left?) = holder.instance.knownLoss,
+      let top = holder.instance.healthyPriority.value
+    else { return nil }
+
+    let peers = group.peers(of: holder)
+    let next = peers.map(\.instance).filter(\.preempts).compactMap(\.healthyPriority.value).max()
     let reason: String
     var wanted = 0
     var label = "does not trigger a failover"
-    switch failoverBlocker {
-    case .owner:
-      reason = "\(member.name) has priority 255, which weights do not change"
-    case .noPeerPreempts:
-      reason =
-        "\(Words.listed(others.map(\.name))) \(others.count == 1 ? "uses" : "use") nopreempt and "
-        + "will not take over while \(member.name) is up"
-    case .priority(let left, let next):
-      let top = member.instance.healthyPriority.value ?? left
-      reason =
-        "\(member.name) only drops from priority \(top) to \(left), not below \(next)"
+    if top == VRRPInstance.ownerPriority {
+      reason = "\(holder.name) has priority 255, which weights do not change"
+    } else if let next {
+      reason = "\(holder.name) only drops from priority \(top) to \(left), not below \(next)"
       label = "must exceed the priority gap of \(top - next)"
       // Positive weights raise the priorities. The new weight must also work once the peers have it too.
-      let rival = min(next, others.compactMap(\.instance.priority.value).max() ?? next)
-      let gap = top - max(0, weight) - rival
-      if rival > 1, gap < 253 { wanted = -gap - 1 }
+      let gain = max(0, weight)
+      let rival =
+        next
+        - (peers.contains { $0.instance.healthyPriority.value != $0.instance.priority.value }
+          ? gain : 0)
+      let gap = top - gain - rival
+      if rival > 1, gap < 253 { wanted = -max(0, gap) - 1 }
+    } else {
+      reason =
+        "\(Words.listed(peers.map(\.name))) \(peers.count == 1 ? "uses" : "use") nopreempt and "
+        + "will not take over while \(holder.name) is up"
     }
+
+    let names = Words.listed(scripts.map(\.name.value))
     var violation = Violation(
-      "VIP \(group.address) does not move when \(script.name.value) fails: \(reason)", at: span)
+      "VIP \(group.address) does not move when \(names) \(scripts.count == 1 ? "fails" : "fail"): \(reason)",
+      at: span)
     violation.label = label
     violation.related = group.members.compactMap { other in
       other.instance.priority.span.map { .init("\(other.name)'s priority", at: $0) }

@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct LBDetectionTime: Rule {
-  private static let exceedsGracePeriodGrade = Grade.error.only(
+  private static let exceedsGracePeriodGrade = Grade.warning.only(
     "if longer than the node monitor grace period")
   private static let exceedsRenewDeadlineGrade = Grade.warningExceptInLab.only(
     "if longer than the renew deadline of a controller that uses the load balancer")
@@ -203,7 +203,7 @@ struct LBDetectionTime: Rule {
     var spans: Set<Span> = []
     return view.cluster.balancers.flatMap { balancer in
       balancer.vrrp.filter { spans.insert($0.name.span).inserted }.flatMap { instance in
-        instance.scripts.compactMap { script -> Violation? in
+        instance.decidingScripts.compactMap { script -> Violation? in
           guard let detection = script.detection, let advert = instance.advertInterval.value,
             let excess = limit.exceeded(by: detection.addingReportingOverflow(advert).partialValue)
           else { return nil }

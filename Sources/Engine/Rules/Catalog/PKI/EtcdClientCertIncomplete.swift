@@ -63,7 +63,8 @@ struct EtcdClientCertIncomplete: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.cluster.invocations(of: .apiServer).compactMap { violation($0, view) }
+    let violations = view.cluster.invocations(of: .apiServer).compactMap { violation($0, view) }
+    return violations.isEmpty ? [kubeadmViolation(in: view.cluster)].compactMap(\.self) : violations
   }
 
   private static let caFileFlag = "etcd-cafile"
@@ -111,6 +112,32 @@ struct EtcdClientCertIncomplete: Rule {
     violation.notes = ["etcd rejects the connection if it requires client certificates"]
     violation.grade = Self.missingCAGrade
     violation.help = "set --\(Self.caFileFlag), --\(Self.certificate) and --\(Self.key)"
+    return violation
+  }
+
+  /// Reports https endpoints under `etcd.external` without any TLS file. kubeadm adds none of its own.
+  private func kubeadmViolation(in cluster: Cluster) -> Violation? {
+    let sets = cluster.flagSets.filter { $0.component == .apiServer }
+    let mayHaveFiles = sets.contains { set in
+      set.format != .kubeadm
+        || [Self.caFileFlag, Self.certificate, Self.key].contains { set.flag($0) != nil }
+    }
+    let servers = cluster.commonAPIServer?.servers ?? cluster.apiServers.first?.servers
+    let external = sets.first { set in
+      guard case .namedFields(let fields) = set.style else { return false }
+      return fields[Self.caFileFlag] != nil && set.absence == .isDefault
+    }
+    guard !mayHaveFiles, let span = external?.anchor,
+      let endpoint = servers?.endpoints.first(where: { $0.url?.scheme == "https" })?.text,
+      endpoint.span.file == span.file
+    else { return nil }
+
+    var violation = Violation(
+      "\(endpoint.value) uses TLS, but no CA, client certificate or key is set",
+      of: Component.apiServer.program, at: endpoint.span)
+    violation.notes = ["etcd rejects the connection if it requires client certificates"]
+    violation.grade = Self.missingCAGrade
+    violation.help = "set `caFile`, `certFile` and `keyFile` under `etcd.external`"
     return violation
   }
 

@@ -1,4 +1,5 @@
 import ClusterModel
+import Syntax
 
 struct EtcdSingleMember: Rule {
   static let about = RuleMetadata(
@@ -52,6 +53,15 @@ struct EtcdSingleMember: Rule {
     return [firstViolation] + otherViolations
   }
 
+  /// Returns the way to declare a lab, if nothing says whether the cluster is one.
+  private func labNote(for cluster: Cluster) -> [String] {
+    let isUndecided =
+      cluster.stated.selectedProfile == nil && cluster.stated.profile?.value == nil
+      && cluster.stated.requirements == nil && ProfileChoice.isNamedProduction(cluster) == nil
+    let isInSpec = cluster.spec(stating: cluster.controlPlaneStatedAt) != nil
+    return isUndecided && isInSpec ? ["if this cluster is a lab, add `profile: lab`"] : []
+  }
+
   /// Reports a cluster with one voting member.
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
     // The count is 0 if the input may not show every API server.
@@ -69,7 +79,10 @@ struct EtcdSingleMember: Rule {
       "the only \(etcd.memberNoun) is a single point of failure\(scopeSuffix)",
       of: etcd.title, at: span)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
-    if serverCount == 1 { violation.notes = ["the control plane also has only 1 API server"] }
+    if serverCount == 1 {
+      violation.notes =
+        ["the control plane also has only 1 API server"] + labNote(for: view.cluster)
+    }
     violation.help = view.cluster.helpToGrow(etcd: "run 3 etcd members to tolerate 1 failure")
     // Topology advice would replace the help, which is specific to MicroK8s if it uses dqlite.
     violation.concernsTopology = !view.cluster.usesDqlite

@@ -78,7 +78,8 @@ extension KubesprayReader {
   private mutating func kubeadmEtcd() -> Span? {
     guard groups.tool == .kubespray else { return nil }
     if let type = fact("etcd_deployment_type") {
-      facts.check("etcd_deployment_type", type, of: "kubespray", .choice("host docker kubeadm"))
+      facts.check(
+        "etcd_deployment_type", type, of: "kubespray", .fixedChoice("host docker kubeadm"))
       return type.value == "kubeadm" ? type.span : nil
     }
     guard let old = fact("etcd_kubeadm_enabled") else { return nil }

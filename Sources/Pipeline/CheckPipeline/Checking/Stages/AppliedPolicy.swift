@@ -1,5 +1,6 @@
 internal import ClusterAssembly
 package import ClusterModel
+internal import FaultTolerance
 internal import ProjectConfig
 internal import Syntax
 
@@ -68,7 +69,10 @@ struct AppliedPolicy {
       let profile = settings.chosenProfile(of: model)
       guard !requirements.isEmpty || profile != nil else { continue }
       updatedModels[index] = model.requiring(
-        requirements, profile: profile, isIllustrative: scope.isIllustrative(model))
+        requirements, profile: profile, isIllustrative: scope.isIllustrative(model),
+        areOwn: settings.entryPolicies(of: model).contains {
+          $0.requirements?.allFailuresToSurvive.isEmpty == false
+        })
     }
     models = models.replacing(with: updatedModels)
   }
@@ -172,12 +176,18 @@ extension Cluster {
   /// - Parameters:
   ///   - profile: The profile that the user selected, if any.
   ///   - isIllustrative: Whether only notes or examples list the cluster's nodes.
-  package func requiring(_ added: [Requirements], profile: Profile?, isIllustrative: Bool = false)
+  ///   - areOwn: Whether the cluster's own entry in `.haplan.yaml` says which failures to survive.
+  package func requiring(
+    _ added: [Requirements], profile: Profile?, isIllustrative: Bool = false, areOwn: Bool = false
+  )
     -> Cluster
   {
     var stated = stated
     stated.selectedProfile = profile
     stated.isIllustrative = isIllustrative
+    if stated.requirements?.allFailuresToSurvive.isEmpty != false {
+      stated.hasOnlyPolicyFailures = !areOwn
+    }
     for requirements in added {
       let normalized = requirements.normalizingClassNames(levels)
       stated.requirements = stated.requirements?.adding(normalized) ?? normalized
@@ -185,7 +195,9 @@ extension Cluster {
 
     // The variant that assumes defaults for missing facts needs the same requirements.
     return with(
-      supposed: { $0.requiring(added, profile: profile, isIllustrative: isIllustrative) },
+      supposed: {
+        $0.requiring(added, profile: profile, isIllustrative: isIllustrative, areOwn: areOwn)
+      },
       stated: stated)
   }
 }

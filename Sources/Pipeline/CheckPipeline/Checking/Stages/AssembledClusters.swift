@@ -78,6 +78,7 @@ struct AssembledClusters {
     result.declared = selected.declared
     result.controlPlanes = options.controlPlanes
     result.currentDirectory = System.currentDirectoryName
+    result.checkouts = Repository.checkoutNames(of: ["."] + options.paths)
     result.otherFiles = readings.filter { !$0.isRecognized }.map(\.file)
     let excludedFiles = Set(selected.exclusions.map(\.file))
     result.attachments = attachments(of: readings, excludedFiles: excludedFiles)
