@@ -54,24 +54,24 @@ struct FixConflict {
     }
   }
 
-  /// The message and byte range by which a finding is recognized after an edit.
+  /// The identity and byte range by which a finding is recognized after an edit.
   private struct Place {
-    let message: String
+    let identity: FindingIdentity
     let range: Range<Int>
 
     /// Returns the place after a file's edits. `positions` is `nil` if the file was not edited.
     func moved(by positions: EditSet.Positions?) -> Place {
-      Place(message: message, range: positions?.range(after: range) ?? range)
+      Place(identity: identity, range: positions?.range(after: range) ?? range)
     }
 
     /// Returns whether two places of one rule and file belong to the same finding: they overlap, or
-    /// they are adjacent and have the same message.
+    /// they are adjacent and have the same identity.
     func matches(_ other: Place) -> Bool {
       let overlaps =
         range.lowerBound < other.range.upperBound && other.range.lowerBound < range.upperBound
       let touches =
         range.lowerBound <= other.range.upperBound && other.range.lowerBound <= range.upperBound
-      return overlaps || (touches && message == other.message)
+      return overlaps || (touches && identity == other.identity)
     }
   }
 
@@ -187,7 +187,7 @@ struct FixConflict {
 
     func isKnownByPlace(_ place: Place, key: Key) -> Bool {
       oldPlaces[key, default: []].contains { old in
-        old.message == place.message || old.moved(by: positions[key.path]).matches(place)
+        old.identity == place.identity || old.moved(by: positions[key.path]).matches(place)
       }
     }
 
@@ -231,7 +231,7 @@ struct FixConflict {
       if isKnown || wasUnmet || isRevealedByRepair(error) || isMilderForm(error) { return nil }
 
       // A stray argument may be a secret, which its message would quote.
-      let detail = key.rule == Catalog.refusedArgument.name ? "" : " \(place.message)"
+      let detail = key.rule == Catalog.refusedArgument.name ? "" : " \(error.message)"
       return FixConflict(
         path: key.path,
         reason: "the fix would cause \(error.severity.rawValue)[\(key.rule)]\(detail)",
@@ -251,7 +251,7 @@ struct FixConflict {
     let path = report.files.file(finding.span.file)?.path ?? ""
     return (
       Key(rule: finding.rule, path: path),
-      Place(message: finding.message, range: finding.span.range)
+      Place(identity: finding.identity, range: finding.span.range)
     )
   }
 }

@@ -22,7 +22,8 @@ package struct FixVerifier {
   private struct Key: Hashable {
     let path: String
     let range: Range<Int>
-    let words: [String]
+    let finding: FindingIdentity
+    let title: String
   }
 
   package init(_ list: InputList, reading: Reading, options: Options) {
@@ -134,7 +135,7 @@ package struct FixVerifier {
     var seenFindings: Set<Key> = []
     for entry in pending {
       let finding = Key(
-        path: entry.key.path, range: entry.key.range, words: entry.key.words.dropLast())
+        path: entry.key.path, range: entry.key.range, finding: entry.key.finding, title: "")
       let isAlternative = !seenFindings.insert(finding).inserted
       if !isAlternative, edits.add(entry.proposal.edits, path: state.path) {
         batch.append(entry)
@@ -193,7 +194,7 @@ package struct FixVerifier {
   private func key(of fix: Finding.FixEdits, for finding: Finding, in reading: Reading) -> Key {
     Key(
       path: reading.file(finding.span.file)?.path ?? "", range: finding.span.range,
-      words: [finding.rule, finding.message, fix.title])
+      finding: finding.identity, title: fix.title)
   }
 }
 

@@ -12,6 +12,7 @@ struct Proposal {
   /// Identifies a proposal across rounds. It has no location, because edits move locations.
   struct Identity: Hashable {
     let path: String
+    var finding: FindingIdentity?
     let words: [String]
     var isTopology = false
   }
@@ -23,7 +24,7 @@ struct Proposal {
     purpose = .findings(findings, fix)
     let first = findings[0]
     identity = Identity(
-      path: path, words: [first.rule, first.cluster ?? "", first.message, fix.title])
+      path: path, finding: first.identity, words: [first.cluster ?? "", fix.title])
   }
 
   init(_ edit: TopologyEdit, in path: String) {

@@ -20,8 +20,8 @@ struct Diff: ClusterCommand {
         haplan diff --rev HEAD -o markdown      compare HEAD with the working tree
 
       A regression is less fault tolerance, a weaker requirement, or an error or warning that is new \
-      or worse. A changed line that may decide the control plane also fails if haplan cannot evaluate \
-      it. To accept a deliberate regression, suppress its finding in the same change. If it has no \
+      or worse. A changed line that haplan cannot evaluate also fails if it can lose machines, zones \
+      or the VIP. To accept a deliberate regression, suppress its finding in the same change. If it has no \
       finding, add the comment `# haplan: ignore[regression] REASON` to the cluster's config.
 
       EXIT STATUS
@@ -73,8 +73,8 @@ struct Diff: ClusterCommand {
       isStrict: input.strict)
     let bytes =
       switch output {
-      case .text: DiffText.render(report, on: request.terminal)
-      case .markdown: DiffMarkdown.render(report)
+      case .text: DiffText.render(report, on: request.terminal, isVerbose: request.isVerbose)
+      case .markdown: DiffMarkdown.render(report, isVerbose: request.isVerbose)
       case .json: DiffJSON.form.render(report)
       }
     if let commit = ends?.base.commit { printRepairs(report.repaired, since: commit) }

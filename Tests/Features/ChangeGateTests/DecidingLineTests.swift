@@ -26,7 +26,7 @@ import Testing
     edit(
       "create.sh", "MASTERS=⟦3|1⟧", fails: true,
       says: [
-        "- MASTERS=3 + MASTERS=1", "REASON` above that line",
+        "1 - MASTERS=3 1 + MASTERS=1", "REASON` above that line",
         "failed: 1 change could not be compared",
       ]),
     edit("create.sh", "export CP_HOSTS=\"oak⟦ elm ash|⟧\"", fails: true, says: ["oak elm ash"]),
@@ -54,12 +54,65 @@ import Testing
     edit("patches/pools.yaml", "pools:\n  - role: master\n    count: ⟦3|1⟧", fails: true),
     edit("patches/net.yaml", "interface: eth0⟦\nvip:\n  ip: 10.0.0.9|⟧", fails: true),
     edit("patches/masters.yaml", "count: ⟦3|1⟧", fails: true),
+    edit("create.yml", "- name: start ⟦3|2⟧ master nodes", fails: false),
     edit("patches/hosts.yaml", "masters:\n  - oak⟦\n  - elm|⟧", fails: true),
+    edit("patches/hosts.yaml", "⟦masters|workers⟧:\n  - oak\n  - elm", fails: true),
+    edit("patches/hosts.yaml", "- name: oak\n  role: ⟦master|worker⟧", fails: true),
+    edit(
+      "patches/size.yaml", "kind: TalosControlPlane\nspec:\n  version: v1⟦|\n  replicas: 1⟧",
+      fails: true),
+    edit("create.sh", "MASTERS=⟦3|$1⟧", fails: true),
+    edit("create.sh", "MASTERS=${MASTERS:-⟦3|1⟧}", fails: true),
+    edit("create.sh", "⟦MASTERS=3|CP_COUNT=1⟧", fails: true),
+    edit("create.sh", "for i in $(seq 1 ⟦3|2⟧); do launch master-$i; done", fails: true),
+    edit("create.sh", "MASTER2=10.0.0.2⟦\nMASTER3=10.0.0.3|⟧", fails: true),
+    edit("create.sh", "LB_COUNT=⟦2|1⟧", fails: true),
+    edit("create.sh", "MASTER_ZONES=\"a ⟦b c|a a⟧\"", fails: true),
+    edit("create.sh", "KUBE_VIP_ENABLED=⟦true|false⟧", fails: true),
+    edit("create.sh", "VIP=10.0.0.⟦9|8⟧\nAPI_ENDPOINT=10.0.0.9:6443", fails: true),
+    edit("create.sh", "VIP=10.0.0.9\nAPI_ENDPOINT=10.0.0.⟦9|1⟧:6443", fails: true),
+    edit(
+      "Vagrantfile",
+      "NODES = {\n  \"control-a\" => \"10.0.0.1\",⟦\n  \"control-b\" => \"10.0.0.2\",|⟧\n}",
+      fails: true),
+    edit(
+      "join.sh",
+      "MASTERS=\"10.5.0.1 10.5.0.2⟦ 10.5.0.3|⟧\"\nkubeadm join 10.5.0.9:6443 --control-plane",
+      fails: true,
+      beside: .spec("controlPlane: {count: 3}", "etcd: stacked")),
+    GateRow(
+      "a machine's file", cluster + ["vms/master-2.env": "IP=10.0.0.2\n"], cluster, fails: true),
+    GateRow(
+      "a deleted inventory beside a script that is cut",
+      cluster + .inventory(["db1", "db2", "db3"], at: "old.ini") + ["up.sh": "MASTERS=3\n"],
+      cluster + ["up.sh": "MASTERS=1\n"], fails: true, says: ["cannot compare up.sh"]),
   ])
-  func `a line that names the control plane fails`(_ row: GateRow) throws { try row.check() }
+  func `a line that can lose something fails`(_ row: GateRow) throws { try row.check() }
 
   @Test(arguments: [
     edit("create.sh", "MASTERS=3\nWORKERS=⟦4|2⟧", fails: false),
+    edit("create.sh", "MASTERS=⟦1|3⟧", fails: false),
+    edit("create.sh", "⟦MASTERS|CP_COUNT⟧=3", fails: false),
+    edit("create.sh", "CP_HOSTS=\"oak ⟦elm|ash fir⟧\"\nMASTER_IP=10.0.0.⟦1|2⟧", fails: false),
+    edit(
+      "create.sh", "ssh master-1 ufw allow ⟦2379|2379:2380⟧/tcp\n⟦systemctl restart etcd|⟧",
+      fails: false),
+    edit("create.sh", "launch ⟦master|cp⟧-1\nlaunch ⟦master|cp⟧-2", fails: false),
+    edit("create.sh", "VIP=10.0.0.⟦9|8⟧\nAPI_ENDPOINT=10.0.0.⟦9|8⟧:6443", fails: false),
+    edit(
+      "create.sh", "⟦VIP=10.0.0.9\n|⟧launch", fails: false,
+      beside: cluster + ["vars.env": "API_VIP=10.0.0.9\n"]),
+    edit("outputs.tf", "output \"master_ips\" {\n  value = ⟦[\"a\", \"b\"]|[]⟧\n}", fails: false),
+    edit("vms.tf", "variable \"etcd_count\" {\n  default = var.⟦n|size⟧\n}", fails: false),
+    edit(
+      "config.yaml.j2", "tls-san: [a]⟦|\n{% if first %}\ncluster-init: true\n{% endif %}⟧",
+      fails: false),
+    edit(
+      "tune.sh", "sed -i ⟦|-e ⟧'/kube-scheduler/a --leader-elect-lease-duration=20s' pod.yaml",
+      fails: false),
+    GateRow(
+      "a count moves to another file", cluster + ["up.sh": "MASTERS=3\nA=1\n", "vars.sh": "B=1\n"],
+      cluster + ["up.sh": "A=1\n", "vars.sh": "B=1\nMASTERS=3\n"], fails: false),
     edit("create.sh", "MASTERS=3\nIMAGE=debian-1⟦2|3⟧", fails: false),
     edit(
       "create.sh", "MASTER_MEMORY=⟦2|4⟧G\nMASTER_CPU_COUNT=⟦2|4⟧\nETCD_VERSION=3.⟦5|6⟧",
@@ -161,15 +214,15 @@ import Testing
 
   @Test(arguments: [
     edit(
-      "create.sh", "⟦|\(comment)\n⟧MASTERS=⟦3|5⟧", fails: false,
+      "create.sh", "⟦|\(comment)\n⟧MASTERS=⟦5|3⟧", fails: false,
       says: ["accepted: same hosts", "1 change accepted as harmless"]),
     edit("create.sh", "\(comment)\nMASTERS=⟦3|1⟧", fails: true),
     edit("create.sh", "⟦|\(comment) until=2020-01-01\n⟧MASTERS=⟦3|1⟧", fails: true),
     edit(
-      "create.sh", "⟦|\(comment)\n⟧MASTERS=⟦3|5⟧\nlaunch\nETCD_COUNT=⟦3|1⟧", fails: true,
+      "create.sh", "⟦|\(comment)\n⟧MASTERS=⟦5|3⟧\nlaunch\nETCD_COUNT=⟦3|1⟧", fails: true,
       says: ["1 change could not"]),
     edit(
-      "create.sh", "⟦|# haplan: ignore-file[regression] rewrite\n⟧launch\nMASTERS=⟦3|5⟧",
+      "create.sh", "⟦|# haplan: ignore-file[regression] rewrite\n⟧launch\nMASTERS=⟦5|3⟧",
       fails: false),
     GateRow(
       "a deleted file", cluster + ["create.sh": "MASTERS=3\n"], cluster, fails: true,
@@ -205,11 +258,12 @@ import Testing
   }
 
   @Test(arguments: [
-    "join master-⟦1|2⟧ hunter2", "join --token hunter2 master-⟦1|2⟧",
-    "MASTER_IP=10.0.0.⟦1|2⟧ PW=hunter2 ./join",
-    "MASTERS=\"root:hunter2@m⟦1|2⟧\"", "login master⟦1|2⟧:hunter2", "MASTERS=⟦3|1⟧ # hunter2",
+    "join master-1\n⟦join master-2 hunter2|⟧", "join master-1\n⟦join --token hunter2 master-2|⟧",
+    "⟦MASTER_IP=10.0.0.1 PW=hunter2 ./join|⟧", "⟦MASTERS=\"root:hunter2@m1\"|⟧",
+    "login master1\n⟦login master2:hunter2|⟧", "MASTERS=⟦3|1⟧ # hunter2",
     "MASTERS=\"m1⟦ m2|⟧\"; join hunter2", "MASTERS=⟦3|1⟧ ./join hunter2",
-    "MASTERS=\"m1⟦ m2|⟧\" join \"hunter2\"",
+    "MASTERS=\"m1⟦ m2|⟧\" join \"hunter2\"", "⟦MASTER3=\"10.0.0.13 root hunter2\"|⟧",
+    "MASTERS=\"m1 root hunter2⟦ m2|⟧\"",
   ])
   func `a printed line shows no secret`(line: String) throws {
     try Self.edit("create.sh", line, fails: true, omits: ["hunter2"]).check()

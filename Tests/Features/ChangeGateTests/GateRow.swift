@@ -55,7 +55,8 @@ struct GateRow: Sendable, CustomTestStringConvertible {
   /// Returns the text output on one line, so that no expectation depends on where it wraps.
   static func text(of report: DiffReport) -> String {
     let output = String(
-      decoding: DiffText.render(report, on: Terminal(theme: .plain)), as: UTF8.self)
+      decoding: DiffText.render(report, on: Terminal(theme: .plain), isVerbose: true), as: UTF8.self
+    )
     return output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 }

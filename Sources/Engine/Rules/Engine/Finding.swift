@@ -32,6 +32,8 @@ package struct Finding: Sendable {
   package var isGuess = false
   /// The subject and the extent of the fault.
   package var risk = Risk()
+  /// The components whose flags have the fault.
+  var components: Set<Component> = []
   /// The components whose timings are at fault. `diff` lets their repair be as slow as haplan's own fix.
   package var timedComponents: [Component] = []
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.

@@ -18,7 +18,15 @@ package enum RuleEngine {
     in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
     loudness: Loudness = { _, _, defaultSeverity in defaultSeverity }, edits: (Fix) -> [TextEdit]
   ) -> [Finding] {
-    entries(in: view, rules: rules, loudness: loudness).map { finding($0, in: view.cluster, edits) }
+    let entries = entries(in: view, rules: rules, loudness: loudness)
+    if entries.isEmpty { return [] }
+
+    let owners = FlagOwners(view.cluster)
+    return entries.map { entry in
+      var finding = finding(entry, in: view.cluster, edits)
+      finding.components = owners.components(of: entry.violation)
+      return finding
+    }
   }
 
   /// Returns the violations that would be reported with the default settings, with their fixes on the model.

@@ -12,6 +12,9 @@ package struct Suppression: Sendable {
     var subject: String?
     package let span: Span
 
+    /// The text after `cluster=`, if there is any.
+    package var cluster: String? { subject.flatMap { SuppressionSubject.parts(of: $0).cluster } }
+
     /// Returns the name as it is written, with this or another rule.
     func text(rule other: String? = nil) -> String {
       (other ?? rule) + (subject.map { "(\($0))" } ?? "")

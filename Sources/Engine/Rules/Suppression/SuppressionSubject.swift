@@ -7,10 +7,15 @@ package enum SuppressionSubject {
 
   /// Returns the name by which a suppression covers only this finding's risk, and only in `cluster`.
   package static func name(of finding: Finding, cluster: String?) -> String {
+    name(finding.rule, risk: finding.risk.subject, cluster: cluster)
+  }
+
+  /// Returns a rule's name with a risk, a cluster or both.
+  package static func name(_ rule: String, risk: String = "", cluster: String?) -> String {
     let qualifier =
       cluster.map { clusterKey + Risk.subjectWords(in: $0).joined(separator: " ") } ?? ""
-    let subject = [finding.risk.subject, qualifier].filter { !$0.isEmpty }.joined(separator: ", ")
-    return subject.isEmpty ? finding.rule : "\(finding.rule)(\(subject))"
+    let subject = [risk, qualifier].filter { !$0.isEmpty }.joined(separator: ", ")
+    return subject.isEmpty ? rule : "\(rule)(\(subject))"
   }
 
   /// Returns whether a subject includes a risk of a cluster.

@@ -14,14 +14,24 @@ struct Acceptance {
     let suppression: Suppression
     let wording: String
     let isAboutRegression: Bool
+    /// The text after `cluster=`, if there is any.
+    let cluster: String?
+    let path: String
+
+    /// Returns whether the comment can accept a loss of this cluster. One of the `shared` wordings, on which
+    /// several clusters would rely, has to name it.
+    func covers(_ name: ClusterName?, shared: Set<String>) -> Bool {
+      guard let cluster else { return !shared.contains(wording) }
+      return name.map { SuppressionSubject.isName(cluster, of: $0) } ?? false
+    }
   }
 
   /// The reasons in the `# haplan: ignore[regression]` comments that the change adds for the cluster.
   let generalReasons: [String]
   /// Whether there is such a comment.
   var acceptsAllRegressions: Bool { !generalReasons.isEmpty }
-  /// The wordings of the comments and annotations that the change adds or rewords.
-  private let newComments: Set<String>
+  /// The comments and annotations that the change adds or rewords.
+  let newComments: [Comment]
   private let oldBaseline: Set<String>
 
   /// With neither `before` nor `after`, the acceptance is that of the findings outside the clusters.
@@ -37,9 +47,10 @@ struct Acceptance {
 
     // A removed cluster has no config of its own, so any `.haplan.yaml` can hold the comment.
     let old = isAdded ? [] : comments(in: base, of: after == nil ? nil : before)
-    let new = Self.subtracting(old, from: comments(in: head, of: after))
-
-    newComments = Set(new.map(\.wording))
+    let new = Self.subtracting(old, from: comments(in: head, of: after)).filter {
+      isOutside || $0.covers((after ?? before)?.identity, shared: head.sharedComments)
+    }
+    newComments = new
     generalReasons =
       before == nil ? [] : new.filter(\.isAboutRegression).map(\.suppression.reason).sorted()
     oldBaseline = head.oldBaseline
@@ -48,7 +59,8 @@ struct Acceptance {
   /// Returns whether the change adds or rewords the comment or baseline entry that hides a finding.
   func addsSuppression(of suppressed: SuppressedFinding) -> Bool {
     suppressed.isInSource
-      ? newComments.contains(suppressed.wording) : !oldBaseline.contains(suppressed.wording)
+      ? newComments.contains { $0.wording == suppressed.wording }
+      : !oldBaseline.contains(suppressed.wording)
   }
 
   /// Returns the facts with the accepted regressions marked, given the findings that were accepted.
@@ -97,10 +109,8 @@ struct Acceptance {
   }
 
   /// Returns the `# haplan: ignore[regression]` comments that a change adds to these files.
-  static func addedRegressionComments(from old: [SourceFile], to new: [SourceFile]) -> [Suppression]
-  {
-    subtracting(comments(in: old), from: comments(in: new)).filter(\.isAboutRegression).map(
-      \.suppression)
+  static func addedRegressionComments(from old: [SourceFile], to new: [SourceFile]) -> [Comment] {
+    subtracting(comments(in: old), from: comments(in: new)).filter(\.isAboutRegression)
   }
 
   /// Each old comment cancels one with the same wording, so a second copy counts as new.
@@ -115,16 +125,19 @@ struct Acceptance {
 
   private static func comments(in files: [SourceFile]) -> [Comment] {
     // Each rendering of a template repeats its comments.
-    files.filter { $0.origin == nil }
-      .flatMap(SuppressionScan.suppressions)
-      .filter { !$0.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) }) }
-      .flatMap { suppression in
+    files.filter { $0.origin == nil }.flatMap { file in
+      let suppressions = SuppressionScan.suppressions(in: file).filter {
+        !$0.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) })
+      }
+      return suppressions.flatMap { suppression in
         suppression.names.map { name in
           Comment(
             suppression: suppression, wording: suppression.wording(of: name),
-            isAboutRegression: name.rule == Suppression.regression)
+            isAboutRegression: name.rule == Suppression.regression, cluster: name.cluster,
+            path: file.path)
         }
       }
+    }
   }
 }
 

@@ -1,5 +1,6 @@
 internal import CheckPipeline
 internal import ClusterModel
+internal import FaultTolerance
 internal import OutputSupport
 internal import Reports
 internal import Syntax
@@ -22,7 +23,30 @@ struct ChangeSummary {
   func causes(of facts: [DiffReport.Fact]) -> [String] {
     let known = changedParts + endpointChange + settingChanges + policyChanges(among: facts)
     let phrases = known.isEmpty ? placementChanges + backendChanges : known
-    guard !phrases.isEmpty else { return changedFiles }
+    return phrases.isEmpty ? changedFiles : Self.limited(phrases)
+  }
+
+  /// Returns the phrases for a change without a loss, or none if it does not touch the cluster.
+  func harmlessChanges(of entry: DiffReport.Entry) -> [String] {
+    let paths = diff.changedPaths(from: before, to: after)
+    if paths.isEmpty, entry.isUnchanged { return [] }
+
+    // The changed parts include the numbers of members and failure domains.
+    let stated = entry.facts.filter {
+      !$0.isFigure && ![.voters, .domains, .nodesFound].contains($0.metric)
+    }
+    let parts = changedParts + placementChanges + endpointChange + backendChanges
+    let phrases = renaming + versionChange + parts + settingChanges + stated.compactMap(\.phrase)
+    if !phrases.isEmpty { return Self.limited(phrases.uniqued) }
+    if !changedFlags.isEmpty { return Self.limited(changedFlags) }
+
+    // A file with several clusters may have changed only for another one.
+    let others = diff.pairs.pairs.compactMap(\.after).filter { $0 !== after }
+    let isShared = others.contains { $0.mainFile == after.mainFile }
+    return isShared && entry.isUnchanged ? [] : changedFiles
+  }
+
+  private static func limited(_ phrases: [String]) -> [String] {
 
     let rest = phrases.count - Self.maxCauses
     return rest > 1 ? phrases.prefix(Self.maxCauses) + ["and \(rest) more changes"] : phrases
@@ -64,6 +88,31 @@ struct ChangeSummary {
   }
 
   private var changedParts: [String] { ClusterParts(after).changes(since: ClusterParts(before)) }
+
+  private var renaming: [String] {
+    let (old, new) = (before.identity, after.identity)
+    return old.own == new.own || old.isOfCheckout || new.isOfCheckout
+      ? [] : ["renamed from \(old.own)"]
+  }
+
+  private var versionChange: [String] {
+    guard let old = before.version, let new = after.version, old != new else { return [] }
+    let texts = [old, new].map {
+      [$0.major, $0.minor, $0.patch].compactMap { $0.map(String.init) }.joined(separator: ".")
+    }
+    return ["Kubernetes \(texts[0]) → \(texts[1])"]
+  }
+
+  /// The other flags that were added, removed or changed. Their values may be secrets.
+  private var changedFlags: [String] {
+    Component.allCases.compactMap { component in
+      let flags = [before, after].map { cluster in
+        Set(cluster.invocations(of: component).flatMap(\.flags).map { [$0.name, $0.text ?? ""] })
+      }
+      let names = Set(flags[0].symmetricDifference(flags[1]).map { "--" + $0[0] }).sorted()
+      return names.isEmpty ? nil : "\(Words.few(names, limit: 3)) changed on \(component.program)"
+    }
+  }
 
   private var endpointChange: [String] {
     guard let old = before.endpoint?.value, old != after.endpoint?.value else { return [] }
@@ -120,8 +169,9 @@ struct ChangeSummary {
       return old.compactMap { domain -> String? in
         let names = node.domains.first { $0.level == domain.level }?.names ?? ["unknown"]
         guard names != domain.names else { return nil }
+        let noun = DomainType(domain.level).noun
         return
-          "\(DomainType(domain.level).noun) of \(node.name) \(Words.listed(domain.names)) → \(Words.listed(names))"
+          "\(node.name) moved from \(Words.named(noun, domain.names)) to \(Words.named(noun, names))"
       }
     }
   }

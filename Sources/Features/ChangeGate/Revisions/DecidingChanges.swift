@@ -7,10 +7,7 @@ internal import Reports
 internal import Rules
 internal import Syntax
 
-/// The changed lines that may decide a control plane, and that haplan cannot evaluate.
-///
-/// A line counts if the change removes or rewrites it, and it names the control plane's machines, their number, etcd
-/// or the VIP. A line with a deciding setting also counts if it is added.
+/// The changed lines by which a control plane can lose something, and that haplan cannot evaluate.
 struct DecidingChanges {
   private let diff: RevisionDiff
   private let base: UnevaluatedLines
@@ -27,27 +24,61 @@ struct DecidingChanges {
     head = UnevaluatedLines(of: diff.head, uncompared: uncompared, comparesCounts: comparesCounts)
   }
 
-  /// One change for each run of changed lines that has a deciding one.
-  var all: [DiffReport.DecidingChange] {
-    let edits = diff.changedFiles.paths.filter { !leavesWithCluster($0) }.map { path in
-      FileEdit(
-        path: path, old: base.lines(at: path), new: head.lines(at: path))
-    }
-    // A line that turns up in a new file has only moved.
-    let moved = Set(edits.filter { $0.old == nil }.flatMap(\.addedTexts))
+  /// A run of changed lines with a deciding one, and the comments that the change adds for it.
+  struct Hunk {
+    let change: DiffReport.DecidingChange
+    /// The cluster that is nearest to the file, or else the file's directory.
+    let owner: ClusterName
+    let comments: [Acceptance.Comment]
+  }
 
-    return edits.flatMap { edit in
-      edit.decidingHunks(besides: moved, isCopy: isCopy).map { hunk in
-        DiffReport.DecidingChange(
-          path: diff.head.displayPath(edit.path), removed: hunk.removed, added: hunk.added,
-          canHoldComment: edit.new != nil && !edit.path.hasSuffix(".json"),
-          reason: hunk.reason ?? reasonInConfig(for: edit.path))
+  /// Returns the deciding changes to every file but the skipped ones.
+  func hunks(skipping skipped: Set<Substring>) -> [Hunk] {
+    let edits = diff.changedFiles.paths.filter { !skipped.contains($0) && !movesWithCluster($0) }
+      .map { path in
+        FileEdit(path: path, old: base.lines(at: path), new: head.lines(at: path))
+      }
+    var losses = StakeLosses(in: diff, edits: edits)
+
+    return edits.filter { !isCopy($0) }.flatMap { edit -> [Hunk] in
+      let settings = changedSettings(of: edit, among: edits)
+      let hunks = edit.decidingHunks(
+        removed: losses.lines(of: edit).union(settings.removed),
+        added: losses.addedCounts(of: edit).union(settings.added))
+      return hunks.map { removed, added, comments in
+        Hunk(
+          change: DiffReport.DecidingChange(
+            path: diff.head.displayPath(edit.path), removed: removed, added: added,
+            canHoldComment: edit.new != nil && !edit.path.hasSuffix(".json")),
+          owner: owner(of: edit.path), comments: comments + commentsInConfig(for: edit.path))
       }
     }
   }
 
-  /// Returns the reason in a comment that the change adds to a `.haplan.yaml` above a file.
-  private func reasonInConfig(for path: Substring) -> String? {
+  /// Returns the lines of the settings that do more than move to another file, or turn embedded etcd on.
+  private func changedSettings(of edit: FileEdit, among edits: [FileEdit]) -> (
+    removed: [Int], added: [Int]
+  ) {
+    func lines(
+      _ side: KeyPath<FileEdit, [FileEdit.Setting]>,
+      opposite: KeyPath<FileEdit, [FileEdit.Setting]>, harmless: String
+    ) -> [Int] {
+      // A setting has moved only if neither file gives it another value instead.
+      let elsewhere = edits.filter { $0[keyPath: side].isEmpty }.flatMap { $0[keyPath: opposite] }
+        .map(\.setting)
+      return edit[keyPath: side].filter { _, setting in
+        let hasMoved = edit[keyPath: opposite].isEmpty && elsewhere.contains(setting)
+        return !hasMoved && !(setting.name == .clusterInit && setting.value.inLowercase == harmless)
+      }.map(\.line)
+    }
+    return (
+      lines(\.removedSettings, opposite: \.addedSettings, harmless: "false"),
+      lines(\.addedSettings, opposite: \.removedSettings, harmless: "true")
+    )
+  }
+
+  /// Returns the comments that the change adds to a `.haplan.yaml` above a file.
+  private func commentsInConfig(for path: Substring) -> [Acceptance.Comment] {
     func configs(of side: RevisionDiff.Side) -> [SourceFile] {
       side.configurationFiles().filter { config in
         // A config outside the side is above all of its files.
@@ -59,26 +90,50 @@ struct DecidingChanges {
       }
     }
     return Acceptance.addedRegressionComments(
-      from: configs(of: diff.base), to: configs(of: diff.head)
-    ).first?.reason
+      from: configs(of: diff.base), to: configs(of: diff.head))
   }
 
   /// Returns whether a file that only one side has is a duplicate of one that the other side has.
-  private func isCopy(_ file: SourceFile, isInBase: Bool) -> Bool {
-    (isInBase ? diff.head : diff.base).reading.files.contains { $0.bytes == file.bytes }
+  private func isCopy(_ edit: FileEdit) -> Bool {
+    guard edit.old == nil || edit.new == nil, let file = (edit.old ?? edit.new)?.source else {
+      return false
+    }
+    return (edit.new == nil ? diff.head : diff.base).reading.files.contains {
+      $0.bytes == file.bytes
+    }
   }
 
-  /// Returns whether a file is deleted along with the clusters that are nearest to it.
-  private func leavesWithCluster(_ path: Substring) -> Bool {
-    guard diff.head.file(at: path) == nil else { return false }
+  /// Returns whether a file is deleted or added along with the clusters that are nearest to it.
+  private func movesWithCluster(_ path: Substring) -> Bool {
+    let (isDeleted, isAdded) = (diff.head.file(at: path) == nil, diff.base.file(at: path) == nil)
+    guard isDeleted || isAdded else { return false }
 
-    let depths = diff.pairs.pairs.compactMap { _, before, after -> (depth: Int, isRemoved: Bool)? in
-      guard let file = before.flatMap({ diff.base.reading.file($0.mainFile) }) else { return nil }
-      let shared = zip(
-        diff.base.relativePath(of: file).split(separator: "/"), path.split(separator: "/"))
-      return (shared.prefix(while: ==).count, after == nil)
+    let nearest = nearestClusters(to: path, isInBase: isDeleted)
+    return !nearest.isEmpty && nearest.allSatisfy { (isDeleted ? $0.after : $0.before) == nil }
+  }
+
+  private func owner(of path: Substring) -> ClusterName {
+    let isInBase = diff.base.file(at: path) != nil
+    let nearest = nearestClusters(to: path, isInBase: isInBase)
+    guard nearest.count == 1, let cluster = nearest[0].after ?? nearest[0].before else {
+      return ClusterName(PathName.directory(of: String(path)) ?? ".")
     }
-    guard let deepest = depths.map(\.depth).max() else { return false }
-    return depths.filter { $0.depth == deepest }.allSatisfy(\.isRemoved)
+    return cluster.identity
+  }
+
+  /// Returns the clusters of one side that share the most directories with a path.
+  private func nearestClusters(to path: Substring, isInBase: Bool) -> [(
+    name: String, before: Cluster?, after: Cluster?
+  )] {
+    let side = isInBase ? diff.base : diff.head
+    let depths = diff.pairs.pairs.map { pair -> Int? in
+      guard
+        let file = (isInBase ? pair.before : pair.after).flatMap({ side.reading.file($0.mainFile) })
+      else { return nil }
+      return zip(side.relativePath(of: file).split(separator: "/"), path.split(separator: "/"))
+        .prefix(while: ==).count
+    }
+    guard let deepest = depths.compactMap(\.self).max() else { return [] }
+    return zip(diff.pairs.pairs, depths).filter { $1 == deepest }.map(\.0)
   }
 }

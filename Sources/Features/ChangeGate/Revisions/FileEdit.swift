@@ -1,115 +1,136 @@
-internal import CheckPipeline
 internal import ClusterModel
 internal import FormatSupport
 internal import OutputSupport
+internal import Reports
 internal import Rules
 internal import Syntax
-internal import SystemCalls
 
-/// The lines that a change removes from one file and adds to it.
+/// The stakes and the settings that a change removes from one file and adds to it. Lines count from 0.
 struct FileEdit {
-  /// The deciding lines of a run of changed lines, as they may be printed.
-  struct Hunk {
-    let removed: [String]
-    let added: [String]
-    /// The reason in the comment by which the change accepts them, if it adds one.
-    let reason: String?
-  }
+  typealias Stake = (line: Int, stake: TopologyStake)
+  typealias Setting = (line: Int, setting: UnevaluatedLines.Setting)
 
   let path: Substring
   let old: UnevaluatedLines.File?
   let new: UnevaluatedLines.File?
-
-  /// The lines without comments and blanks, so that only a change in the code counts.
-  private let oldCode: [String]
-  private let newCode: [String]
   private let changes: [LineDiff.Change]
+  private(set) var removedStakes: [Stake]
+  private(set) var addedStakes: [Stake]
+  private(set) var removedSettings: [Setting]
+  private(set) var addedSettings: [Setting]
 
   init(path: Substring, old: UnevaluatedLines.File?, new: UnevaluatedLines.File?) {
     self.path = path
     self.old = old
     self.new = new
-    oldCode = old.map { Self.code(of: $0.source) } ?? []
-    newCode = new.map { Self.code(of: $0.source) } ?? []
 
     let mayDecide = [old, new].contains { $0?.topology != nil || $0?.settings.isEmpty == false }
     func lines(_ file: UnevaluatedLines.File?) -> [ArraySlice<UInt8>] {
       file.map { file in file.source.lines.map { file.source.bytes[$0] } } ?? []
     }
     changes = mayDecide ? LineDiff.changes(from: lines(old), to: lines(new)) : []
-  }
 
-  private static func code(of file: SourceFile) -> [String] {
-    let text = file.withoutComments
-    return text.lines.map { text.text($0).filter { !$0.isWhitespace && !"#,\"'".contains($0) } }
-  }
-
-  /// The code of the deciding lines that the change adds.
-  var addedTexts: [String] {
-    changes.flatMap(\.new).filter { new?.isDeciding($0) == true }.map { newCode[$0] }
-  }
-
-  /// Returns the runs of changed lines that have a deciding one.
-  ///
-  /// - Parameters:
-  ///   - moved: The code of the deciding lines in the files that the change adds.
-  ///   - isCopy: Whether the other side has the same text in another file.
-  func decidingHunks(besides moved: Set<String>, isCopy: (SourceFile, _ isInBase: Bool) -> Bool)
-    -> [Hunk]
-  {
-    if let old, new == nil, isCopy(old.source, true) { return [] }
-    if let new, old == nil, isCopy(new.source, false) { return [] }
-
-    // A line that only moves or gains a comment is both removed and added.
-    var unmatchedAdded = changes.flatMap(\.new).filter { isDecidingInHead($0) }
-    var removed: Set<Int> = []
-    for line in changes.flatMap(\.old)
-    where old?.isDeciding(line) == true && !moved.contains(oldCode[line]) {
-      if let match = unmatchedAdded.firstIndex(where: { newCode[$0] == oldCode[line] }) {
-        unmatchedAdded.remove(at: match)
-      } else {
-        removed.insert(line)
-      }
+    let (removed, added) = (changes.flatMap(\.old), changes.flatMap(\.new))
+    removedStakes = Self.stakes(on: removed) {
+      old?.stake(at: $0)
+    } below: {
+      old?.topology?.lines(below: $0)
     }
-    let addedSettings = Set(unmatchedAdded).intersection(new?.settings ?? [])
+    // A line may have become a fact only in the head, so every added one counts.
+    let topology =
+      removedStakes.isEmpty
+      ? new?.topology
+      : new.map { $0.topology ?? TopologyLines(in: $0.source, isAboutControlPlane: true) }
+    addedStakes = Self.stakes(on: added) {
+      topology?.stake(at: $0 + 1)
+    } below: {
+      topology?.lines(below: $0)
+    }
+    removedSettings = removed.flatMap { line in (old?.settings[line] ?? []).map { (line, $0) } }
+    addedSettings = added.flatMap { line in (new?.settings[line] ?? []).map { (line, $0) } }
+    dropUnchanged()
+  }
 
+  /// Returns the stakes of these lines. A changed key also has those of the unchanged lines below it.
+  private static func stakes(
+    on lines: [Int], stake: (Int) -> TopologyStake?, below: (Int) -> [Int]?
+  ) -> [Stake] {
+    var seen = Set(lines)
+    return lines.flatMap { line in
+      let inner = (below(line + 1) ?? []).map { $0 - 1 }.filter { seen.insert($0).inserted }
+      return ([line] + inner).compactMap(stake).map { (line, $0) }
+    }
+  }
+
+  /// Drops whatever is both removed and added, as with a line that only moves or gains a comment.
+  private mutating func dropUnchanged() {
+    removedSettings.removePairs(with: &addedSettings) { $0.setting == $1.setting }
+    removedStakes.removePairs(with: &addedStakes) { old, new in
+      old.stake.kind == new.stake.kind && old.stake.form == new.stake.form
+        && old.stake.amount == new.stake.amount && old.stake.names == new.stake.names
+    }
+  }
+
+  /// Returns a change for each run of changed lines that has one of the deciding lines.
+  func decidingHunks(removed: Set<Int>, added: Set<Int>) -> [(
+    removed: [DiffReport.Line], added: [DiffReport.Line], comments: [Acceptance.Comment]
+  )] {
+    let replacements = Set(addedStakes.map(\.line) + addedSettings.map(\.line))
     return changes.compactMap { change in
       let gone = change.old.filter(removed.contains)
-      guard !gone.isEmpty || change.new.contains(where: addedSettings.contains) else { return nil }
+      guard !gone.isEmpty || change.new.contains(where: added.contains) else { return nil }
 
-      let added = change.new.filter(
-        gone.isEmpty ? addedSettings.contains : Set(unmatchedAdded).contains)
-      return Hunk(
-        removed: Self.printable(gone, of: old), added: Self.printable(added, of: new),
-        reason: reason(accepting: change))
+      // A line that has lost its stake is shown too, as `role: worker` is.
+      let isRewritten = change.old.count == gone.count && change.new.count == gone.count
+      let shown = change.new.filter {
+        gone.isEmpty ? added.contains($0) : isRewritten || replacements.contains($0)
+      }
+      return (
+        Self.printable(gone, of: old), Self.printable(shown, of: new), comments(accepting: change)
+      )
     }
   }
 
-  /// Returns whether an added line is deciding, or would be if the head did not compare its file.
-  private func isDecidingInHead(_ line: Int) -> Bool {
-    guard let new else { return false }
-    return new.isDeciding(line) || new.topology == nil && old?.topology != nil
-  }
-
-  /// Returns the reason in a comment that the change adds among these lines, or for the whole file.
-  private func reason(accepting change: LineDiff.Change) -> String? {
-    guard let file = new?.source else { return nil }
+  /// Returns the comments that the change adds among these lines, or for the whole file.
+  private func comments(accepting change: LineDiff.Change) -> [Acceptance.Comment] {
+    guard let file = new?.source else { return [] }
 
     let map = LineMap(file.bytes)
     let added = Acceptance.addedRegressionComments(
       from: [old?.source].compactMap(\.self), to: [file])
     // If two comments have the same wording, the new one is among the changed lines.
-    let candidates = Acceptance.addedRegressionComments(from: [], to: [file]).filter { comment in
-      added.contains { $0.reason == comment.reason }
+    return Acceptance.addedRegressionComments(from: [], to: [file]).filter { comment in
+      let line = map.position(of: Int(comment.suppression.span.start)).line - 1
+      return added.contains { $0.wording == comment.wording }
+        && (comment.suppression.coversFile || change.new.contains(line))
     }
-    return candidates.first {
-      $0.coversFile || change.new.contains(map.position(of: Int($0.span.start)).line - 1)
-    }?.reason
   }
 
-  private static func printable(_ lines: [Int], of file: UnevaluatedLines.File?) -> [String] {
+  private static func printable(_ lines: [Int], of file: UnevaluatedLines.File?) -> [DiffReport
+    .Line]
+  {
     guard let file, !lines.isEmpty else { return [] }
-    return QuotedLines(of: file.source).texts(
-      of: lines, flagNames: file.settingNames, harmlessWords: TopologyLines.harmlessWords)
+
+    let quoted = QuotedLines(of: file.source)
+    return lines.filter { !file.code[$0].isEmpty }.map { line in
+      let stake = file.topology?.stake(at: line + 1)
+      let text =
+        file.settings[line] == nil
+        ? quoted.text(ofLine: line) { TopologyLines.isHarmless($0, in: stake) }
+        : quoted.text(ofLine: line, flagNames: file.settingNames)
+      return DiffReport.Line(number: line + 1, text: text)
+    }
+  }
+}
+
+extension Array {
+  /// Removes each element that has a match in `others`, along with that match.
+  mutating func removePairs(with others: inout [Element], where matches: (Element, Element) -> Bool)
+  {
+    self = filter { element in
+      guard let index = others.firstIndex(where: { matches(element, $0) }) else { return true }
+      others.remove(at: index)
+      return false
+    }
   }
 }

@@ -4,8 +4,7 @@ internal import Reports
 internal import Rules
 internal import Syntax
 
-/// Compares the findings of one cluster by rule, subject and extent, whether or not they are suppressed.
-/// A finding with another message is the same finding, unless it has become worse.
+/// Compares the findings of one cluster by their identities and extents, whether or not they are suppressed.
 struct FindingChanges {
   /// The findings that are new or worse, and that the change does not accept.
   private(set) var new: [DiffReport.LocatedFinding] = []
@@ -30,7 +29,8 @@ struct FindingChanges {
 
     // Pair the unchanged findings first, so that a looser match cannot take their counterparts.
     unpaired.removePairs { before, after in
-      before.message == after.message && after.isNoWorse(than: before)
+      before.identity == after.identity && before.risk.extent == after.risk.extent
+        && after.isNoWorse(than: before)
     }
 
     // Collect the added suppressions now, because the looser matches below may remove their findings.
@@ -147,13 +147,14 @@ extension [Finding] {
 }
 
 extension Finding {
-  /// Returns whether both findings have the same rule and the same type of subject, such as `zone`.
-  fileprivate func hasSameSubject(as other: Finding) -> Bool {
-    rule == other.rule && risk.type == other.risk.type
+  /// Returns whether a later finding is about the same fault, or about more of it.
+  fileprivate func hasSameSubject(as later: Finding) -> Bool {
+    identity.isCovered(by: later.identity) || later.identity.isCovered(by: identity)
   }
 
   fileprivate func isNoWorse(than old: Finding) -> Bool {
-    hasSameSubject(as: old) && severity <= old.severity && risk.extent <= old.risk.extent
+    identity.isCovered(by: old.identity) && severity <= old.severity
+      && risk.extent <= old.risk.extent
   }
 
   /// Returns whether this failure-domain finding replaces a general `single-point-of-failure` finding,

@@ -54,11 +54,12 @@ extension RevisionDiff {
     entry.notices = changes.notices
     entry.files = files(behind: facts, from: before, to: after)
     entry.fileForComment = fileForComment(from: before, to: after, causes: entry.files)
-    let hasLoss = entry.isWorse || facts.contains(where: \.isAccepted) || !accepted.isEmpty
-    if hasLoss, let before, let after {
+    if !entry.isHarmless, let before, let after {
       let summary = ChangeSummary(from: before, to: after, in: self)
       entry.causes = summary.causes(of: facts)
       entry.removedMachines = summary.removedMachines
+    } else if let before, let after {
+      entry.causes = ChangeSummary(from: before, to: after, in: self).harmlessChanges(of: entry)
     }
     if let state = before.flatMap({ pairs.unread[ObjectIdentifier($0)] }) {
       entry.causes = ["its file still exists, but is \(state)"]

@@ -27,6 +27,8 @@ extension RevisionDiff {
     private(set) var suppressed: [String?: [SuppressedFinding]] = [:]
     /// For the head, the wordings of the baseline entries that were there before the change.
     var oldBaseline: Set<String> = []
+    /// For the head, the wordings of the added comments on which more than one cluster's loss would rely.
+    var sharedComments: Set<String> = []
     let baseline: Baseline?
     /// Returns the files of a cluster that can have suppressions.
     let files: (Cluster) -> [FileID]

@@ -7,6 +7,7 @@ internal import OutputSupport
 package import Reports
 internal import Rules
 internal import Syntax
+internal import SystemCalls
 
 /// Compares two sets of inputs, cluster by cluster.
 package struct RevisionDiff {
@@ -34,10 +35,15 @@ package struct RevisionDiff {
     let entries =
       oldBaseline?.entries ?? head.baseline?.entries.filter { messages.contains($0.message) } ?? []
     head.oldBaseline = Set(entries.map(\.wording))
-    return RevisionDiff(base: base, head: head).report(isStrict: isStrict)
+    let first = RevisionDiff(base: base, head: head).report(isStrict: isStrict)
+
+    // Only a comparison shows which clusters rely on each comment.
+    head.sharedComments = first.reliance.sharedWordings
+    return head.sharedComments.isEmpty
+      ? first.report : RevisionDiff(base: base, head: head).report(isStrict: isStrict).report
   }
 
-  private func report(isStrict: Bool) -> DiffReport {
+  private func report(isStrict: Bool) -> (report: DiffReport, reliance: CommentReliance) {
     var pairs = pairs.pairs.sorted { ByteSearch.isOrdered($0.name, $1.name) }
 
     // A cluster cannot be compared if one of its files is invalid in either revision.
@@ -46,6 +52,8 @@ package struct RevisionDiff {
       \.name)
     pairs.removeAll { $0.after == nil && unreadable.contains($0.name) }
     let repairs = RepairedFiles(from: base, to: head)
+    let decrypted = decryptedPaths
+    pairs.removeAll { rests($0, on: decrypted) }
     let repaired = pairs.filter { repairs.preventsComparing($0.before, with: $0.after) }
     pairs.removeAll { repairs.preventsComparing($0.before, with: $0.after) }
 
@@ -55,14 +63,26 @@ package struct RevisionDiff {
       repairs.entryForCut(in: $0.name, from: $0.before, to: $0.after)
     }
     entries.sort { ByteSearch.isOrdered($0.name, $1.name) }
-    if let entry = entryOutsideClusters(besides: repairs) { entries.append(entry) }
+    if let entry = entryOutsideClusters(besides: repairs, decrypted) { entries.append(entry) }
 
     // A file that was set aside can still cause a failure, as Terraform's count does.
     let causes = Set(entries.flatMap(\.files))
+    let usedPaths = Set(head.reading.models.flatMap(head.paths))
     let notCompared =
-      (repairs.problems.map(\.path) + uncompared.paths.filter { !causes.contains($0) }).uniqued
-    let deciding = DecidingChanges(in: self, uncompared: uncompared).all.filter {
-      !causes.contains($0.path)
+      (repairs.problems.map(\.path)
+      + decrypted.intersection(usedPaths).sorted().map(head.displayPath)
+      + uncompared.paths.filter { !causes.contains($0) }).uniqued
+    let hunks = DecidingChanges(in: self, uncompared: uncompared).hunks(skipping: decrypted).filter
+    {
+      !causes.contains($0.change.path)
+    }
+    let deciding = hunks.map { hunk in
+      var change = hunk.change
+      change.reason =
+        hunk.comments.first { $0.covers(hunk.owner, shared: head.sharedComments) }?.suppression
+        .reason
+      change.cluster = hunk.owner.text
+      return change
     }
     let problems = [ownProblemsOfBase, head.report.problems].filter { !$0.isEmpty }
     let outcome = DiffVerdict.outcome(
@@ -75,7 +95,39 @@ package struct RevisionDiff {
     report.uncompared = notCompared
     report.decidingChanges = deciding
     report.problems = problems
-    return report
+    report.isSelfComparison =
+      !base.isHistory && base.root == head.root && entries.allSatisfy(\.isUnchanged)
+      && changedFiles.paths.isEmpty
+    report.hasSharedComment = !head.sharedComments.isEmpty
+    return (report, CommentReliance(of: entries, hunks, in: self))
+  }
+
+  /// The files that only the base has encrypted, as with git-crypt. They may or may not have changed.
+  private var decryptedPaths: Set<Substring> {
+    let tree = base.reading.list.tree
+    let paths = changedFiles.paths.filter { path in
+      guard let file = head.file(at: path), !Encryption.seals(file.bytes) else { return false }
+
+      let old =
+        base.file(at: path)?.bytes
+        ?? (try? tree.read(base.fullPath(path), limit: SyntaxLimits.fileBytes))
+      return old.map { Encryption.header(in: $0) != nil } ?? false
+    }
+    return Set(paths)
+  }
+
+  /// Returns whether one of these files gives a cluster's nodes, or could account for its change. Any other file, such
+  /// as one with passwords, must not switch the comparison off.
+  private func rests(
+    _ pair: (name: String, before: Cluster?, after: Cluster?), on paths: Set<Substring>
+  ) -> Bool {
+    guard let after = pair.after, !paths.isDisjoint(with: head.paths(of: after)) else {
+      return false
+    }
+
+    let mainPath = head.reading.file(after.mainFile).map(head.relativePath(of:))
+    return mainPath.map(paths.contains) == true
+      || changedPaths(from: pair.before, to: after).allSatisfy(paths.contains)
   }
 
   /// Returns the entries of the clusters, each with what could not be seen of it.
@@ -122,11 +174,17 @@ package struct RevisionDiff {
   }
 
   /// Returns the changes to the findings that belong to no cluster, if there are any.
-  private func entryOutsideClusters(besides repairs: RepairedFiles) -> DiffReport.Entry? {
+  private func entryOutsideClusters(besides repairs: RepairedFiles, _ decrypted: Set<Substring>)
+    -> DiffReport.Entry?
+  {
     let changes = FindingChanges(
       base: base, baseName: nil, head: head, headName: nil,
       acceptance: Acceptance(base: base, nil, head: head, nil))
-    let new = changes.new.filter { !repairs.contains($0.finding.span.file) }
+    let new = changes.new.filter { located in
+      let file = located.finding.span.file
+      return !repairs.contains(file)
+        && head.reading.file(file).map { decrypted.contains(head.relativePath(of: $0)) } != true
+    }
     if new.isEmpty, changes.gone.isEmpty { return nil }
 
     var entry = DiffReport.Entry(

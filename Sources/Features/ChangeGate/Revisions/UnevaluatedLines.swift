@@ -7,19 +7,33 @@ internal import Syntax
 
 /// Finds the deciding lines of one side that no figure rests on.
 struct UnevaluatedLines {
+  /// A deciding setting with its value, which stays the same if it only moves.
+  struct Setting: Hashable {
+    /// `nil` for the definition of a variable that a setting refers to.
+    var name: DecidingSetting?
+    var components: [Component] = []
+    /// The value if it is written out, and otherwise the code of the whole line.
+    let value: String
+  }
+
   /// One version of a file. Lines count from 0.
   struct File {
     let source: SourceFile
-    /// The deciding settings that no cluster has read, and their lines.
+    /// The lines without comments and blanks, so that only a change in the code counts.
+    let code: [String]
+    /// The deciding settings that no cluster has read, and the same by line.
     let settingNames: [Span]
-    let settings: Set<Int>
-    /// The lines that name the control plane; `nil` if the file is compared, or cannot create machines.
+    let settings: [Int: [Setting]]
+    /// `nil` if the whole file is compared, or it cannot create machines.
     let topology: TopologyLines?
-    /// The lines that give nodes or their number, and are compared.
+    /// The lines whose values have become facts.
     let compared: Set<Int>
+    /// Whether a cluster has facts from the file.
+    let isReadInPart: Bool
 
-    func isDeciding(_ line: Int) -> Bool {
-      settings.contains(line) || !compared.contains(line) && topology?.contains(line + 1) == true
+    /// Returns the stake of a line, unless it is compared.
+    func stake(at line: Int) -> TopologyStake? {
+      compared.contains(line) ? nil : topology?.stake(at: line + 1)
     }
   }
 
@@ -84,19 +98,39 @@ struct UnevaluatedLines {
       Set(spans.filter { $0.file == file.id }.map { map.position(of: Int($0.start)).line - 1 })
     }
 
-    let models = side.reading.models
-    let settings =
-      unknownSettings.filter { $0.file == file.id } + mentions(in: file, isListed: isListed)
-    let nodes = lines(of: models.flatMap(\.controlPlaneNodes).filter { !$0.isUnnamed }.map(\.span))
+    let uncommented = file.withoutComments
+    let code = uncommented.lines.map {
+      uncommented.text($0).filter { !$0.isWhitespace && !"#,\"'".contains($0) }
+    }
+
+    let unknown = unknownSettings.filter { $0.file == file.id }
+    let mentions =
+      mentions(in: file, isListed: isListed)
+      + (unknown.isEmpty
+        ? []
+        : SettingMention.all(in: file).filter { mention in
+          unknown.contains(where: mention.span.overlaps)
+        })
+    var settings: [Int: [Setting]] = [:]
+    for mention in mentions.uniqued(by: \.span) {
+      let value = mention.value ?? code[mention.line - 1]
+      settings[mention.line - 1, default: []].append(
+        Setting(name: mention.setting, components: mention.components, value: value))
+    }
+    for line in lines(of: unknown).union(definitions(in: file))
+    where settings[line] == nil && code.indices.contains(line) {
+      settings[line] = [Setting(value: code[line])]
+    }
+
     let counts = lines(of: comparedCounts).flatMap {
       [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
     }
     return File(
-      source: file, settingNames: settings,
-      settings: lines(of: settings).union(definitions(in: file)),
+      source: file, code: code, settingNames: unknown + mentions.map(\.span), settings: settings,
       topology: isListed || mayCreateMachines(file)
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
-      compared: nodes.union(counts))
+      compared: lines(of: side.reading.models.flatMap(\.topologySpans)).union(counts),
+      isReadInPart: !isListed && usedFiles.contains(file.id))
   }
 
   /// Returns the line that gives the number of a Terraform resource, or the default of a variable.
@@ -108,22 +142,22 @@ struct UnevaluatedLines {
   }
 
   /// Returns the deciding settings of a file that no cluster uses. They count even if `.haplan.yaml` states a value.
-  private func mentions(in file: SourceFile, isListed: Bool) -> [Span] {
+  private func mentions(in file: SourceFile, isListed: Bool) -> [SettingMention] {
     if usedFiles.contains(file.id) { return [] }
-    if isListed { return SettingMention.all(in: file).map(\.span) }
+    if isListed { return SettingMention.all(in: file) }
 
     guard hasCluster, UnreadSettings.maySetFlags(file, reading: readings[file.id], isUsed: false)
     else { return [] }
     return SettingMention.all(in: file).filter {
       $0.isUnambiguous && !UnreadSettings.isForOtherCluster($0, in: file)
-    }.map(\.span)
+    }
   }
 
   private var hasCluster: Bool { !side.reading.describedClusters.isEmpty }
 
-  /// Returns whether a file that haplan has not recognized is a program, a patch or an inventory of this repository.
+  /// Returns whether a file is a program, a patch or an inventory of this repository that is not compared in full.
   private func mayCreateMachines(_ file: SourceFile) -> Bool {
-    guard hasCluster, !usedFiles.contains(file.id), readings[file.id]?.mayBeDeployed == true else {
+    guard hasCluster, readings[file.id]?.mayBeDeployed == true else {
       return false
     }
 
@@ -132,9 +166,21 @@ struct UnevaluatedLines {
       return false
     }
 
+    let isProgram = UncomparedFiles.isProgram(path) || file.bytes.starts(with: "#!".utf8)
+    // An inventory is read in full. Terraform is evaluated, or else listed as not compared.
+    if usedFiles.contains(file.id) {
+      return isProgram && !path.hasSubstring(".tf") && !path.hasSuffix(".j2")
+    }
+
     // Most Ansible templates configure one program. Those that are about the control plane are recognized.
     if path.hasSuffix(".j2") { return PathClassifier.isInventory(path) }
-    return UncomparedFiles.isProgram(path) || file.bytes.starts(with: "#!".utf8)
-      || PathClassifier.isInventory(path) || path.inLowercase.hasSubstring("patch")
+    return isProgram || PathClassifier.isInventory(path) || path.inLowercase.hasSubstring("patch")
+  }
+}
+
+extension Cluster {
+  /// The places that name the control-plane nodes and the VIPs.
+  fileprivate var topologySpans: [Span] {
+    controlPlaneNodes.filter { !$0.isUnnamed }.map(\.span) + balancers.compactMap(\.vip?.span)
   }
 }

@@ -100,6 +100,11 @@ struct IndentedText {
     return blocks + [Block(header: nil, lines: near)]
   }
 
+  /// Returns whether a line is blank, or is inside the block of a header.
+  func isLine(_ line: Int, below header: Int) -> Bool {
+    indents[line].map { $0 > indents[header] ?? .max } ?? true
+  }
+
   /// Returns the lines that are directly below a header, or at the top of a document.
   func children(of block: Block) -> [Int] {
     block.lines.filter { indents[$0] != nil && parents[$0] == block.header ?? 0 }

@@ -1,96 +1,208 @@
 internal import ClusterModel
 package import Syntax
 
-/// The lines of a file that name the control plane's machines, their number, etcd or the VIP, either themselves or
-/// by the keys above them. They are found by their words alone, in any format, and count from 1.
+/// Finds what each line of a file gives a control plane, by its words and the keys above it, in any format.
+/// Lines count from 1.
 package struct TopologyLines {
-  private let text: IndentedText
-  private let fileName: String
-  private let isAboutControlPlane: Bool
+  private typealias Statement = TopologyStatement
 
-  /// The first words of a line that only describes something.
-  private static let proseWords: Set = [
-    "echo", "printf", "puts", "description", "msg", "log", "info", "error_message",
-  ]
-  /// The words that show `master` to be a branch.
-  private static let gitWords: Set = ["git", "branch", "ref", "revision", "version", "origin"]
+  private let text: IndentedText
+  private let fileName: TopologyName
+  private let isAboutControlPlane: Bool
+  /// Whether the file is a Kustomize overlay that sets a number of replicas, which any number in it may feed.
+  private let setsReplicas: Bool
+  /// The lines that start an INI section.
+  private let sections: [Int]
+
   /// The keys whose value belongs to the key above, or to the name beside them.
   private static let genericKeys: Set = ["default", "value"]
-  private static let syntaxWords: Set = [
-    "then", "config", "define", "groups", "host", "hostvars", "node", "var", "local", "count",
-    "index", "toset",
-  ]
-  private static let loopWords: Set = ["for", "each", "times", "upto", "seq"]
+  /// The limit on the lines below one key that a change to the key affects.
+  private static let maxBlockLength = 200
 
   /// `isAboutControlPlane` means that any number of machines in the file may be that of the control plane.
   package init(in file: SourceFile, isAboutControlPlane: Bool) {
-    text = IndentedText(file.withoutComments.bytes)
-    fileName = PathName.stem(file.path)
+    let text = IndentedText(file.withoutComments.bytes)
+    self.text = text
+    fileName = TopologyName(PathName.stem(file.path))
     self.isAboutControlPlane = isAboutControlPlane
+    setsReplicas =
+      isAboutControlPlane && fileName.text == "kustomization"
+      && ByteSearch.contains("replicas", in: text.bytes)
+    sections = (1...text.lineCount).filter {
+      text.bytes[text.range(ofLine: $0)].first == UInt8(ascii: "[")
+    }
   }
 
-  /// Returns whether a line is one of them.
-  package func contains(_ line: Int) -> Bool {
-    guard line <= text.lineCount else { return false }
+  /// Returns the role of the one machine that a file is for, as `nodes/master-2.yaml` is.
+  package static func role(ofFile path: String) -> TopologyStake.Kind? {
+    let names = [PathName.stem(path), PathName.base(PathName.directory(of: path) ?? "")]
+    return names.map(TopologyName.init).first(where: \.isMachine)?.role
+  }
 
-    let statement = Statement(text.string(ofLine: line))
-    guard let first = statement.names.first, !isProse(statement) else { return false }
-    if statement.namesTopology { return true }
-    if statement.names.contains(where: { Self.loopWords.contains($0.text) }) {
-      return loopsOverControlPlane(at: line)
-    }
+  package var allStakes: [TopologyStake] { (1...text.lineCount).compactMap(stake) }
+
+  /// Returns the lines that contain a text.
+  package func lines(containing word: String) -> [Int] {
+    (1...text.lineCount).filter { text.string(ofLine: $0).hasSubstring(word) }
+  }
+
+  /// Returns the lines below a key or a section that names a role, which get their meaning from it.
+  package func lines(below header: Int) -> [Int] {
+    guard header < text.lineCount, !statement(at: header).topologyNames.isEmpty else { return [] }
+
+    let following = (header + 1...text.lineCount).prefix(Self.maxBlockLength)
+    if sections.contains(header) { return Array(following.prefix { !sections.contains($0) }) }
+    return Array(following.prefix { text.isLine($0, below: header) })
+  }
+
+  package func stake(at line: Int) -> TopologyStake? {
+    guard line <= text.lineCount else { return nil }
+
+    let statement = statement(at: line)
+    guard !statement.names.isEmpty || statement.text == "{", !statement.isProse else { return nil }
+    if statement.isLoop, let stake = loopStake(statement, at: line) { return stake }
+    if let role = statement.givenRole { return TopologyStake(kind: role, form: .entry) }
 
     let keys = keyPath(of: line)
-    guard Self.genericKeys.contains(first.text) else {
-      return decides(statement, key: first, below: keys)
+    // A Terraform output only reports.
+    if keys.last?.names.first?.text == "output" { return nil }
+    return valueStake(statement, at: line, below: keys) ?? entryStake(statement, below: keys)
+      ?? overlayStake(statement) ?? mentionStake(statement)
+  }
+
+  private func statement(at line: Int) -> Statement { Statement(text.string(ofLine: line)) }
+
+  // MARK: Stakes
+
+  private func loopStake(_ loop: Statement, at line: Int) -> TopologyStake? {
+    guard let size = loop.loopSize else { return nil }
+
+    // The first machines that the body names are the ones that the loop is over.
+    let body = text.blocks(around: line)[0].lines.map(statement)
+    let first = body.first { statement in
+      !statement.topologyNames.isEmpty || statement.names.contains(where: \.namesWorkers)
+    }
+    let isOfAllMachines = first == nil && isAboutControlPlane && loop.text.hasSubstring("..")
+    guard let role = isOfAllMachines ? .nodes : first?.topologyNames.first?.role, role != .vip
+    else { return nil }
+    return TopologyStake(kind: role, form: .value(key: "loop"), amount: size)
+  }
+
+  private func valueStake(_ statement: Statement, at line: Int, below outer: [Statement])
+    -> TopologyStake?
+  {
+    guard statement.isAssignment, !statement.value.isEmpty else { return nil }
+
+    var (key, keys) = (statement.names[0], outer)
+    if Self.genericKeys.contains(key.text) {
+      if let label = label(beside: line, keys: ["name", "path"]) { keys.insert(label, at: 0) }
+      guard let owner = keys.first?.names.last else { return nil }
+      key = owner
+    }
+    guard !statement.isOtherSize(key), !key.isAboutOtherSubject else { return nil }
+
+    let path = (keys.map(\.text) + [key.text]).joined(separator: "/").filter { !$0.isWhitespace }
+    let form = TopologyStake.Form.value(key: path)
+    let role =
+      key.namesTopology ? key.role : key.describesMachines ? role(from: keys, of: key) : nil
+    if key.isEndpoint, role != .members, role != .vip {
+      return TopologyStake(kind: .endpoint, form: form, names: statement.addresses)
+    }
+    guard let role else { return nil }
+
+    if role == .vip { return vipStake(statement, form: form) }
+    if let level = key.level {
+      return TopologyStake(kind: .domains(level), form: form, names: statement.items)
+    }
+    if key.isMachine { return TopologyStake(kind: role, form: .entry, names: statement.addresses) }
+    if key.isEnabled {
+      return statement.boolean == true ? TopologyStake(kind: role, form: form) : nil
+    }
+    if let number = statement.number, key.isCount || key.isOnlyRole {
+      return TopologyStake(kind: role, form: form, amount: number)
     }
 
-    let owner = label(beside: line, keys: ["name", "path"]).map { [$0] + keys } ?? keys
-    guard let key = owner.first?.names.last, !statement.isOtherSize(key) else { return false }
-    // A JSON patch has its whole key path on one line.
-    if key.describesMachines, owner[0].namesTopology { return true }
-    return key.namesTopology || decides(statement, key: key, below: Array(owner.dropFirst()))
+    let items = statement.items
+    let isList = key.isList || key.text == "for_each" || statement.addresses.count > 1
+    if isList, items.count > (role == .loadBalancers ? 1 : 0) {
+      return TopologyStake(kind: role, form: form, amount: items.count, names: items)
+    }
+    if key.isCount {
+      return TopologyStake(kind: role, form: .expression(key: path, text: statement.value))
+    }
+
+    let isOneMachine = key.namesTopology && role != .loadBalancers && !statement.addresses.isEmpty
+    return isOneMachine ? TopologyStake(kind: role, form: form, names: statement.addresses) : nil
   }
 
-  private func isProse(_ statement: Statement) -> Bool {
-    let words = statement.names.map(\.text)
-    let isTaskName =
-      words[0] == "name" && statement.text.hasSubstring("name: ")
-      && statement.value.split(separator: " ").count > 2
-    let writesFile = statement.text.contains(">") || statement.text.hasSubstring("tee ")
-    return statement.text.hasPrefix("#") || isTaskName
-      || Self.proseWords.contains(words[0]) && !writesFile
+  private func vipStake(_ statement: Statement, form: TopologyStake.Form) -> TopologyStake? {
+    if let isOn = statement.boolean {
+      return TopologyStake(kind: .vipSwitch, form: form, amount: isOn ? 1 : 0)
+    }
+
+    let isUnset = ["", "null", "{"].contains(statement.value.filter { !"\"',".contains($0) })
+    return isUnset ? nil : TopologyStake(kind: .vip, form: form, names: statement.addresses)
   }
 
-  /// Returns whether the keys above a line show it to be about the control plane.
-  private func decides(_ statement: Statement, key: TopologyName, below keys: [Statement]) -> Bool {
-    if statement.isOtherSize(key) { return false }
+  private func entryStake(_ statement: Statement, below keys: [Statement]) -> TopologyStake? {
+    let isBackend =
+      statement.names.first?.text == "server"
+      && statement.text.hasSubstring(":\(StandardPort.apiServer)")
+    if isBackend { return TopologyStake(kind: .backends, form: .entry, names: statement.addresses) }
+
+    if statement.isAssignment, statement.names[0].isMachine, let role = statement.names[0].role {
+      return TopologyStake(kind: role, form: .entry, names: statement.addresses)
+    }
+    let isInVIPBlock = keys.first?.topologyNames.last?.role == .vip && !statement.addresses.isEmpty
+    if isInVIPBlock { return TopologyStake(kind: .vip, form: .entry, names: statement.addresses) }
 
     let isListed = statement.isEntry && (keys.first?.isList == true || statement.isListItem)
-    guard isListed || statement.isAssignment && (key.describesMachines || key.isCount) else {
-      return false
-    }
+    guard isListed, let role = role(from: keys, of: nil), role != .vip else { return nil }
 
-    for above in keys {
-      if above.names.contains(where: \.isAboutOtherSubject) { return false }
-      if above.namesTopology { return true }
-      if !above.names.isEmpty, !above.names.contains(where: \.isNeutral) { return false }
+    let name = statement.names.first.map { [$0.text] } ?? []
+    if let level = keys.first?.names.last?.level {
+      return TopologyStake(kind: .domains(level), form: .entry, names: name)
     }
-    let isNumberOfMachines = key.isCount && (key.isNeutral || key.text == "for_each")
-    return isNumberOfMachines && (isAboutControlPlane || TopologyName(fileName).namesTopology)
+    return TopologyStake(
+      kind: role, form: .entry, names: statement.isAssignment && statement.isListItem ? [] : name)
   }
 
-  /// Returns whether the first machines that a loop's body names are those of the control plane.
-  private func loopsOverControlPlane(at line: Int) -> Bool {
-    let body = text.blocks(around: line)[0].lines.map { Statement(text.string(ofLine: $0)) }
-    let first = body.first {
-      $0.namesTopology
-        || $0.names.contains {
-          KeyTerms.words(of: $0.text).contains { RoleWords.mentions(RoleWords.worker, in: $0) }
-        }
+  private func overlayStake(_ statement: Statement) -> TopologyStake? {
+    guard setsReplicas else { return nil }
+
+    let words = statement.text.words(separatedBy: " ,:=\"'[]{}")
+    let numbers = words.compactMap { $0.count <= 2 ? Int($0) : nil }
+    let key = words.filter { Int($0) == nil }.joined(separator: " ")
+    return numbers.min().map { TopologyStake(kind: .nodes, form: .value(key: key), amount: $0) }
+  }
+
+  private func mentionStake(_ statement: Statement) -> TopologyStake? {
+    let names = statement.topologyNames
+    if names.contains(where: { $0.role == .vip }), !statement.addresses.isEmpty {
+      return TopologyStake(kind: .vip, form: .entry, names: statement.addresses)
     }
-    let hasRange = body[0].text.hasSubstring("..")
-    return first?.namesTopology ?? (isAboutControlPlane && hasRange)
+    if names.contains(where: { $0.text == "kube-vip" }) {
+      return TopologyStake(kind: .vip, form: .mention, names: ["kube-vip"])
+    }
+
+    let machines = names.filter(\.isMachine)
+    return machines.first?.role.map {
+      TopologyStake(kind: $0, form: .mention, names: machines.map(\.text))
+    }
+  }
+
+  // MARK: Context
+
+  /// Returns the role that the keys above a line give it. Failing that, a count may be that of the file's machines.
+  private func role(from keys: [Statement], of key: TopologyName?) -> TopologyStake.Kind? {
+    for above in keys {
+      if above.names.contains(where: \.isAboutOtherSubject) { return nil }
+      if let role = above.topologyNames.last?.role { return role }
+      if !above.names.isEmpty, !above.names.contains(where: \.isNeutral) { return nil }
+    }
+
+    guard let key, key.isCount, key.isNeutral || key.text == "for_each" else { return nil }
+    return fileName.namesTopology ? fileName.role : isAboutControlPlane ? .nodes : nil
   }
 
   /// Returns the keys above a line, from the innermost: its blocks, the `role` or `kind` beside each, and its INI section.
@@ -99,101 +211,58 @@ package struct TopologyLines {
     var keys: [Statement] = []
     for (header, parent) in zip(headers, headers.dropFirst().map(Optional.some) + [nil]) {
       if let label = label(beside: header, keys: ["role", "kind"]) { keys.append(label) }
-      if let parent { keys.append(Statement(text.string(ofLine: parent))) }
+      if let parent { keys.append(statement(at: parent)) }
     }
-
-    let section = (1..<line).reversed().lazy.map { text.string(ofLine: $0) }.first {
-      $0.hasPrefix("[")
-    }
-    return keys + (section.map { [Statement($0)] } ?? [])
+    return keys + (sections.last { $0 < line }.map { [statement(at: $0)] } ?? [])
   }
 
   /// Returns the value of one of these keys in the same block as a line.
   private func label(beside line: Int, keys: [String]) -> Statement? {
     guard let block = text.blocks(around: line).dropFirst().first else { return nil }
 
-    let siblings = [block.header].compactMap(\.self) + text.children(of: block)
-    let labels = siblings.map { Statement(text.string(ofLine: $0)) }.filter {
-      keys.contains($0.names.first?.text ?? "")
+    let siblings = ([block.header].compactMap(\.self) + text.children(of: block)).map(
+      text.string(ofLine:))
+    let label = siblings.first {
+      keys.contains(IndentedText.names(in: $0).first { $0 != "-" } ?? "")
     }
-    return labels.first.map { Statement($0.value.replacing("/", with: " ")) }
+    return label.map { Statement(Statement($0).value.replacing("/", with: " ")) }
   }
 
-  /// Returns the words of a line that cannot be secrets: the names of machines, and the syntax of a loop over them.
-  package static func harmlessWords(in line: String) -> [String] {
-    let statement = Statement(line)
-    let words = line.split(whereSeparator: " \t\"',;{}[]()|\\=".contains).map(String.init)
-    if statement.isAssignment, statement.hasPlainValue, statement.names[0].namesTopology {
-      return words
-    }
+  // MARK: Excerpts
 
-    return words.filter { word in
-      IndentedText.names(in: word).allSatisfy { name in
-        name.count <= 2 || loopWords.contains(name) || syntaxWords.contains(name)
-          || TopologyName(name).namesTopology
-      }
+  private static let syntaxWords: Set = [
+    "in", "do", "then", "config", "define", "groups", "host", "hostvars", "node", "var", "local",
+    "count",
+    "index", "toset", "export", "server", "true", "false", "vm", "length",
+  ]
+  private static let logins: Set = [
+    "root", "admin", "ubuntu", "user", "core", "debian", "centos", "vagrant",
+  ]
+
+  /// Returns whether a word of a line cannot be a secret: it is a count, an address or the name of a machine, or
+  /// belongs to the syntax of a loop over them.
+  package static func isHarmless(_ word: String, in stake: TopologyStake?) -> Bool {
+    if let stake, stake.names.contains(word), areNames(stake.names) { return true }
+
+    let host = word.trimmingPrefix("https://").trimmingPrefix("http://").prefix {
+      $0 != ":" && $0 != "/"
     }
+    if IPAddress.parse(String(host)) != nil,
+      word.drop(while: { !$0.isNumber }).allSatisfy({ !$0.isLetter })
+    {
+      return true
+    }
+    return word.allSatisfy { !"@:!%^".contains($0) }
+      && IndentedText.names(in: word).allSatisfy { name in
+        name.count == 1 || name.count <= 3 && Int(name) != nil || Statement.loopWords.contains(name)
+          || syntaxWords.contains(name) || TopologyName(name).namesTopology
+      }
   }
 
-  /// One line, divided into names.
-  private struct Statement {
-    let text: String
-    let names: [TopologyName]
-
-    init(_ line: String) {
-      text = String(line[...].trimmed)
-      let words = IndentedText.names(in: text).filter {
-        $0 != "-" && !["export", "local", "readonly"].contains($0)
-      }
-      names = words.map(TopologyName.init)
-    }
-
-    /// The text after the key.
-    var value: String { String(text.drop { $0 != "=" && $0 != ":" }.dropFirst().trimmed) }
-
-    /// Whether the value is one word, string or list, without a command or credentials in it or after it.
-    var hasPlainValue: Bool {
-      guard !value.contains(where: "=:@$`;&|".contains) else { return false }
-      let closers: [Character: Character] = ["\"": "\"", "'": "'", "[": "]", "(": ")"]
-      guard let closer = value.first.flatMap({ closers[$0] }) else {
-        return !value.contains(where: \.isWhitespace)
-      }
-      return value.dropFirst().drop { $0 != closer }.count == 1
-    }
-
-    var isListItem: Bool { text.hasPrefix("- ") }
-
-    /// Whether the first name is a key.
-    var isAssignment: Bool {
-      guard let key = names.first.flatMap({ text.rangeOfSubstring($0.text) }) else { return false }
-      return text[key.upperBound...].first { !" \"'".contains($0) }.map("=:".contains) ?? false
-    }
-
-    /// Whether the line can be one machine of a list, unlike an attribute or a command.
-    var isEntry: Bool {
-      if isAssignment { return isListItem || value.isEmpty || value.hasPrefix("{") }
-      return isListItem || text.hasPrefix("\"") || text.hasPrefix("{") || names[0].isNumbered
-        || text.hasSubstring("ansible_")
-    }
-
-    var isList: Bool { text.hasPrefix("[") || text.hasSuffix("[") || names.last?.isList == true }
-
-    /// Whether one of the names is about the topology, and is not a directory, an object or a Git branch.
-    var namesTopology: Bool {
-      if isAssignment, names[0].isAboutOtherSubject { return false }
-
-      let isAboutGit = names.contains { TopologyLines.gitWords.contains($0.text.inLowercase) }
-      return names.contains { name in
-        guard name.namesTopology, !isOtherSize(name) else { return false }
-        let isInPath = text.hasSubstring("/" + name.text) && !text.hasSubstring("//" + name.text)
-        let isReceiver = name.text == "master" && text.hasPrefix("master.")
-        return !isInPath && !isReceiver && !(isAboutGit && name.text == "master")
-      }
-    }
-
-    /// Returns whether a key is the size of one machine, such as `Standard_D2`.
-    func isOtherSize(_ key: TopologyName) -> Bool {
-      key.isSize && value.contains("\"") && value.contains(where: \.isLetter)
-    }
+  /// Returns whether the items of a list are alike, and so are not a host with its login and password.
+  private static func areNames(_ items: [String]) -> Bool {
+    items.allSatisfy { $0.allSatisfy { $0.isLowercase || $0.isNumber || "-._".contains($0) } }
+      && logins.isDisjoint(with: items)
+      && Set(items.map { $0.contains(where: \.isNumber) ? String($0.prefix(1)) : "" }).count == 1
   }
 }

@@ -26,8 +26,15 @@ package enum DiffJSON {
   private static var decidingChange: JSONForm<DiffReport.DecidingChange> {
     .object("A run of changed lines.") {
       $0.key("path", .text, "The file.") { $0.path }
-      $0.key("removed", .texts, "The old lines, with possible secrets hidden.") { $0.removed }
-      $0.key("added", .texts, "The new lines, with possible secrets hidden.") { $0.added }
+      $0.key("line", .count, "The number of the first old line, or else of the first new one.") {
+        ($0.removed + $0.added).first?.number ?? 0
+      }
+      $0.key("removed", .texts, "The old lines, with possible secrets hidden.") {
+        $0.removed.map(\.text)
+      }
+      $0.key("added", .texts, "The new lines, with possible secrets hidden.") {
+        $0.added.map(\.text)
+      }
       $0.key("accepted", .boolean, "Whether a suppression accepts the change.") { $0.isAccepted }
     }
   }
@@ -62,7 +69,7 @@ package enum DiffJSON {
       $0.optional("toGuard", .text, "The step that would guard the cluster.") {
         $0.blindSpot?.step.text
       }
-      $0.key("causes", .texts, "The changes to the config of a cluster with a regression.") {
+      $0.key("causes", .texts, "The changes to the config of the cluster.") {
         $0.causes
       }
       $0.key("files", .texts, "The files whose changes cause the worse figures.") { $0.files }

@@ -5,16 +5,22 @@ internal import Syntax
 /// Renders a diff report as a pull request comment.
 package enum DiffMarkdown {
   /// The report as UTF-8.
-  package static func render(_ report: DiffReport) -> [UInt8] {
+  package static func render(_ report: DiffReport, isVerbose: Bool = false) -> [UInt8] {
     var lines = ["## haplan: \(Markdown.escaped(report.summary))"]
     for file in report.decidingFiles {
       lines +=
         ["", Markdown.escaped(file.heading.capitalizedFirst), ""]
         + file.lines.map { "    " + Visible.text($0) }
     }
-    for entry in report.entries {
-      if entry.isShown { lines += [""] + block(entry) }
+    let layout = report.layout(isVerbose: isVerbose)
+    for entry in layout.blocks {
+      if entry.isShown { lines += [""] + block(entry, isVerbose: isVerbose) }
       if let blindSpot = entry.blindSpot { lines += [""] + block(blindSpot, of: entry.name) }
+    }
+    if !layout.lines.isEmpty { lines.append("") }
+    for (entry, text) in layout.lines {
+      lines.append("- \(Markdown.escaped(entry.name)): \(Markdown.escaped(text))")
+      lines += entry.notices.map { "  - Note: \(Markdown.prose($0))." }
     }
     for help in report.help {
       lines += ["", help.sentence(escapingName: Markdown.escaped)]
@@ -28,7 +34,7 @@ package enum DiffMarkdown {
       + blindSpot.lines.map { "- **\($0.label):** \(Markdown.prose($0.text))" }
   }
 
-  private static func block(_ entry: DiffReport.Entry) -> [String] {
+  private static func block(_ entry: DiffReport.Entry, isVerbose: Bool) -> [String] {
     let escaped = Markdown.escaped
     var lines = ["### \(escaped(entry.title))\(entry.mark)\(escaped(entry.causeSuffix))", ""]
     if !entry.removedMachines.isEmpty {
@@ -38,9 +44,10 @@ package enum DiffMarkdown {
       lines += ["\(side.capitalizedFirst): \(escaped(summary.title))", ""]
       if !summary.lines.isEmpty { lines += summary.markdownItems() + [""] }
     }
-    if !entry.mergedFacts.isEmpty {
+    let facts = entry.shownFacts(isVerbose: isVerbose)
+    if !facts.isEmpty {
       lines += ["| | Before | After | |", "|---|---|---|---|"]
-      lines += entry.mergedFacts.map { fact in
+      lines += facts.map { fact in
         let word =
           if fact.isRegression {
             "**worse**"
@@ -63,7 +70,7 @@ package enum DiffMarkdown {
       + list("New, suppressed findings", entry.suppressed)
     lines += entry.reasons.flatMap { ["Reason given: \(escaped($0))", ""] }
     lines += list("Findings that a larger fault used to hide", entry.revealed)
-    lines += list("Resolved findings", entry.gone)
+    lines += list("Resolved findings", entry.shownGone(isVerbose: isVerbose))
     lines += entry.notices.flatMap { ["Note: \(Markdown.prose($0)).", ""] }
     while lines.last?.isEmpty == true { lines.removeLast() }
     return lines

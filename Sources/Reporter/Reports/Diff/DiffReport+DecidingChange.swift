@@ -1,38 +1,51 @@
+internal import OutputSupport
 internal import Syntax
 
 extension DiffReport {
-  /// Changed lines that may decide the control plane, and that haplan cannot evaluate.
+  /// A line of a file, as it may be printed.
+  package struct Line: Sendable {
+    let number: Int
+    let text: String
+
+    package init(number: Int, text: String) {
+      self.number = number
+      self.text = text
+    }
+  }
+
+  /// Changed lines by which the control plane can lose something, and that haplan cannot evaluate.
   package struct DecidingChange: Sendable {
     package let path: String
-    /// The lines as they may be printed.
-    let removed: [String]
-    let added: [String]
+    let removed: [Line]
+    let added: [Line]
     /// Whether the head has the file, and its format has comments.
     let canHoldComment: Bool
+    /// The name of the nearest cluster, or else of the file's directory.
+    package var cluster = ""
     /// The reason in the comment that accepts the change; `nil` if there is none.
-    let reason: String?
+    package var reason: String?
 
     /// The most lines of each kind that are shown to people.
     private static let maxLines = 5
 
-    package init(
-      path: String, removed: [String], added: [String], canHoldComment: Bool, reason: String?
-    ) {
+    package init(path: String, removed: [Line], added: [Line], canHoldComment: Bool) {
       self.path = path
       self.removed = removed
       self.added = added
       self.canHoldComment = canHoldComment
-      self.reason = reason
     }
 
     /// Whether a comment that the change adds calls it harmless.
     package var isAccepted: Bool { reason != nil }
 
-    /// The lines with their signs, and the reason that accepts them.
+    /// The lines with their numbers and signs, and the reason that accepts them.
     var lines: [String] {
-      func signed(_ sign: String, _ lines: [String]) -> [String] {
+      let width = String((removed + added).map(\.number).max() ?? 0).count
+      func signed(_ sign: String, _ lines: [Line]) -> [String] {
         let rest = lines.count - Self.maxLines
-        return lines.prefix(Self.maxLines).map { "\(sign) \($0)" }
+        return lines.prefix(Self.maxLines).map {
+          "\(Terminal.padded(String($0.number), width)) \(sign) \($0.text)"
+        }
           + (rest > 0 ? ["\(sign) … and \(rest) more"] : [])
       }
       let acceptance = reason.map { [$0.isEmpty ? "accepted" : "accepted: \($0)"] } ?? []
@@ -57,6 +70,10 @@ extension DiffReport {
   var helpForOpenChanges: [Help] {
     let open = openChanges
     if open.isEmpty { return [] }
+    if hasSharedComment || cutsSeveralClusters && !open.allSatisfy(\.canHoldComment) {
+      let text = "If this is harmless, add a comment for each cluster to .haplan.yaml:"
+      return [Help(text: text, lines: open.map { regressionComment(for: $0.cluster) }.uniqued)]
+    }
 
     let place =
       if !open.allSatisfy(\.canHoldComment) {

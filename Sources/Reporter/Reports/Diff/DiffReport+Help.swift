@@ -24,6 +24,20 @@ extension DiffReport {
     }
   }
 
+  /// Whether more than one cluster has a loss, so that a comment has to name the one that it accepts.
+  var cutsSeveralClusters: Bool {
+    let cut =
+      entries.filter { $0.isCluster && !$0.isHarmless }.map(\.name) + decidingChanges.map(\.cluster)
+    return Set(cut).count > 1
+  }
+
+  /// Returns the comment that accepts a cluster's regression.
+  func regressionComment(for cluster: String) -> String {
+    let name = SuppressionSubject.name(
+      Suppression.regression, cluster: cutsSeveralClusters ? cluster : nil)
+    return "# haplan: ignore[\(name)] REASON"
+  }
+
   /// The steps that accept the deliberate regressions.
   var help: [Help] {
     // Accepting a made-up value would leave it in the config.
@@ -50,29 +64,33 @@ extension DiffReport {
         lines: commands),
       Help(text: "If this is deliberate, add each comment above its line:", lines: comments),
     ]
-    let others = worse.filter { $0.acceptance == nil }.map(\.helpWithoutNewComment).uniqued
+    let others = worse.filter { $0.acceptance == nil }.map {
+      $0.help(adding: regressionComment(for: $0.name))
+    }.uniqued
     let additions = incomplete.map { entry in
       Help(
         cluster: entry.name,
         text:
-          "has another regression, so also add `# haplan: ignore[regression] REASON` to \(entry.placeForComment)."
+          "has another regression, so also add `\(regressionComment(for: entry.name))` to \(entry.placeForComment)."
       )
     }
-    return replacement + others.map { Help(text: $0) } + steps.filter { !$0.lines.isEmpty }
+    let shared =
+      hasSharedComment ? [Help(text: "One comment accepts the loss of only one cluster.")] : []
+    return replacement + shared + others.map { Help(text: $0) } + steps.filter { !$0.lines.isEmpty }
       + additions + helpForOpenChanges
   }
 }
 
 extension DiffReport.Entry {
-  /// The help for a regression whose findings are suppressed already, or that has none.
-  fileprivate var helpWithoutNewComment: String {
+  /// Returns the help for a regression whose findings are suppressed already, or that has none.
+  fileprivate func help(adding comment: String) -> String {
     if let old = newFindings.filter({ $0.severity >= .warning }).firstResult(\.oldSuppression) {
       return old.isInSource
         ? "An earlier suppression does not accept a new risk. If this is deliberate, update its reason."
         : "If this is deliberate, update the baseline: `haplan check --write-baseline`."
     }
 
-    return "If this is deliberate, add `# haplan: ignore[regression] REASON` to \(placeForComment)."
+    return "If this is deliberate, add `\(comment)` to \(placeForComment)."
   }
 
   fileprivate var placeForComment: String { fileForComment ?? ".haplan.yaml" }

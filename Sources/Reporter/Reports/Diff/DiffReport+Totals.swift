@@ -1,7 +1,7 @@
 internal import Syntax
 
 extension DiffReport {
-  /// `1 cluster changed, 2 unchanged, no regressions`.
+  /// `no regressions`, or `1 cluster got worse, 2 unchanged`.
   var summary: String {
     guard unreadable.isEmpty else {
       return "could not compare \(Words.few(unreadable)), because of an input problem"
@@ -29,6 +29,12 @@ extension DiffReport {
   private var totals: String {
     guard !entries.isEmpty else { return "nothing to compare" }
     let clusters = entries.filter { $0.isCluster && $0.isCounted }
+    if !isWorse, !isSelfComparison {
+      let unguardedCount = clusters.count { $0.blindSpot != nil }
+      let verdict = entries.allSatisfy(\.isHarmless) ? "no regressions" : "all regressions accepted"
+      return verdict
+        + (unguardedCount == 0 ? "" : "; \(Words.counted(unguardedCount, "cluster")) not guarded")
+    }
     let passing = clusters.filter { !$0.isWorse }
     let guarded = passing.filter { $0.blindSpot == nil }
     func count(_ failure: Failure) -> Int { clusters.count { $0.failure == failure } }
@@ -47,11 +53,6 @@ extension DiffReport {
     }
     let others = entries.filter { !$0.isCluster || !$0.isCounted }.flatMap(\.newFindings).count
     if others > 0 { parts.append(Words.counted(others, "new finding") + " outside the clusters") }
-    let isAccepted = entries.contains {
-      !$0.suppressed.isEmpty || $0.facts.contains(where: \.isAccepted)
-    }
-    let verdict = isAccepted ? "all regressions accepted" : "no regressions"
-    return (parts + (isWorse || entries.allSatisfy(\.isUnchanged) ? [] : [verdict])).joined(
-      separator: ", ")
+    return parts.joined(separator: ", ")
   }
 }

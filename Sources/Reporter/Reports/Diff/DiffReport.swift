@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// The differences between two versions of the config.
@@ -93,12 +94,17 @@ package struct DiffReport {
 
     /// Whether a figure only reads differently, as when it becomes a default or is no longer reported.
     var isRestatement: Bool {
-      guard direction == .changed else { return false }
+      direction == .changed && isFigure
+        && (before.number == nil || after.number == nil || before.number == after.number)
+    }
+
+    /// Whether haplan computes the metric, rather than reads it.
+    package var isFigure: Bool {
       switch metric {
       case .tolerance, .singlePointsOfFailure, .latestSeconds, .downtimeMinutesPerYear,
         .etcdTolerates, .status:
-        return before.number == nil || after.number == nil || before.number == after.number
-      default: return false
+        true
+      default: false
       }
     }
 
@@ -170,9 +176,9 @@ package struct DiffReport {
     package var notices: [String] = []
     /// The files whose changes cause the worse figures, relative to the sides.
     package var files: [String] = []
-    /// The changes to the config of a cluster with a regression, in phrases such as `load balancers 2 → 1`.
+    /// The changes to the config of the cluster, in phrases such as `load balancers 2 → 1`.
     package var causes: [String] = []
-    /// The machines that such a cluster has lost, each with the path that had it.
+    /// The machines that a cluster with a regression has lost, each with the path that had it.
     package var removedMachines: [String] = []
     /// The changed file that can hold a comment about the cluster, if there is one besides `.haplan.yaml`.
     package var fileForComment: String?
@@ -241,8 +247,18 @@ package struct DiffReport {
     /// Whether a regression is not accepted, or there is a new error or warning.
     package var isWorse: Bool { failure != nil }
 
-    /// The facts for display, with identical changes to several services merged.
-    var mergedFacts: [Fact] {
+    /// Returns the facts for display. The figures that have only changed need `isVerbose`.
+    func shownFacts(isVerbose: Bool) -> [Fact] {
+      mergedFacts.filter { isVerbose || $0.direction != .changed || !$0.isFigure }
+    }
+
+    /// Returns the resolved findings for display. Notes need `isVerbose`.
+    func shownGone(isVerbose: Bool) -> [LocatedFinding] {
+      gone.filter { isVerbose || $0.severity > .note }
+    }
+
+    /// The facts, with identical changes to several services merged.
+    private var mergedFacts: [Fact] {
       struct Key: Hashable {
         let subject, before, after, remark: String
         let isAccepted: Bool
@@ -319,6 +335,12 @@ package struct DiffReport {
 
   /// The changed lines that may decide the control plane, and that haplan cannot evaluate.
   package var decidingChanges: [DecidingChange] = []
+
+  /// Whether the change adds a comment that accepts nothing, because several clusters would rely on it.
+  package var hasSharedComment = false
+
+  /// Whether both sides are the same path. The report then shows what `diff` would guard.
+  package var isSelfComparison = false
 
   /// The result of this comparison.
   package let outcome: Outcome

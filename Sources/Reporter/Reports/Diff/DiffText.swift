@@ -6,18 +6,26 @@ internal import Syntax
 /// Renders a diff report for a terminal.
 package enum DiffText {
   /// The report as UTF-8.
-  package static func render(_ report: DiffReport, on terminal: Terminal) -> [UInt8] {
+  package static func render(_ report: DiffReport, on terminal: Terminal, isVerbose: Bool = false)
+    -> [UInt8]
+  {
     var lines: [String] = []
     for file in report.decidingFiles {
       lines += terminal.paragraph(file.heading) + file.lines.map { "  " + terminal.shown($0) }
     }
-    for entry in report.entries {
+    let layout = report.layout(isVerbose: isVerbose)
+    for entry in layout.blocks {
       let hasBlock = entry.isShown || entry.blindSpot != nil
       if hasBlock, lines.last?.isEmpty == false { lines.append("") }
-      if entry.isShown { lines += block(entry, terminal) + [""] }
+      if entry.isShown { lines += block(entry, terminal, isVerbose: isVerbose) + [""] }
       if let blindSpot = entry.blindSpot {
         lines += block(blindSpot, of: entry.name, terminal) + [""]
       }
+    }
+    for (entry, text) in layout.lines {
+      lines.append(
+        "\(terminal.theme.paint(terminal.shown(entry.name), .strong)): \(terminal.shown(text))")
+      lines += entry.notices.flatMap { terminal.paragraph($0, first: "  note: ", rest: "        ") }
     }
     for help in report.help {
       lines += terminal.paragraph(help.sentence()) + help.lines.map { "  " + terminal.shown($0) }
@@ -43,7 +51,9 @@ package enum DiffText {
       + blindSpot.lines.text(indent: 4, on: terminal)
   }
 
-  private static func block(_ entry: DiffReport.Entry, _ terminal: Terminal) -> [String] {
+  private static func block(_ entry: DiffReport.Entry, _ terminal: Terminal, isVerbose: Bool)
+    -> [String]
+  {
     let theme = terminal.theme
     var lines = [
       "\(theme.paint(terminal.shown(entry.title), .strong))\(entry.mark)\(terminal.shown(entry.causeSuffix))"
@@ -61,7 +71,7 @@ package enum DiffText {
       add("\(side):", nil, summary.title)
       lines += summary.lines.text(indent: 10, on: terminal)
     }
-    for fact in entry.mergedFacts {
+    for fact in entry.shownFacts(isVerbose: isVerbose) {
       let role: Theme.Role =
         if fact.isRegression {
           .error
@@ -86,7 +96,7 @@ package enum DiffText {
       add("still", .note, "\(findingLine(finding)) (was hidden by a larger fault)")
     }
     for reason in entry.reasons { add("reason", .note, reason) }
-    for finding in entry.gone { add("gone", .fix, findingLine(finding)) }
+    for finding in entry.shownGone(isVerbose: isVerbose) { add("gone", .fix, findingLine(finding)) }
     for notice in entry.notices { add("note", .note, notice) }
     return lines
   }
