@@ -11,6 +11,9 @@ The benchmarks use ten times the sizes in INPUTS. Besides the dumps, these are:
               20,000 or more control-plane machines, which must be rejected
   comments    a spec with 10,000 suppression comments
   inventory   an Ansible inventory with 90,000 hosts
+  empty-rows  three servers and a million empty rows, as Excel saves them
+  repeated-spec
+              300 KB of one spec without `---`, which must be rejected
 """
 import json, sys
 from typing import Iterator
@@ -165,6 +168,16 @@ def inventory(size: int) -> Iterator[str]:
     yield from (f"n{n}\n" for n in range(size))
 
 
+def empty_rows(size: int) -> Iterator[str]:
+    yield from host_list(3)
+    yield ",,\r\n" * size
+
+
+def repeated_spec(size: int) -> Iterator[str]:
+    yield ("apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nmetadata: {name: shop}\n"
+           "spec:\n  controlPlane: {count: 3}\n  etcd: stacked\n") * size
+
+
 # name: (generator, file name, size at 1x, smallest factor that haplan rejects)
 INPUTS = {
     "dump-json": (dump_json, "dump.json", 50, None),
@@ -179,6 +192,8 @@ INPUTS = {
     "generated": (generated_code, "models.kcl", 12000, None),
     "comments": (comments, "cluster.yaml", 1000, None),
     "inventory": (inventory, "hosts.ini", 9000, None),
+    "empty-rows": (empty_rows, "servers.csv", 100000, None),
+    "repeated-spec": (repeated_spec, "cluster.yaml", 260, 1),
 }
 
 if __name__ == "__main__":

@@ -49,7 +49,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - name: Build and run
-        run: bin/haplan check examples/good/stacked-3
+        run: bin/haplan check examples/good/three-zones
       - name: Test
         run: bin/test
       - name: Build the packages

@@ -15,7 +15,7 @@ struct PlanEmission: ParsableArguments {
   var emit: [String] = []
 
   @Option(
-    name: [.customLong("output-dir"), .long],
+    name: .customLong("output-dir"),
     help: "Output directory for --emit, created if necessary.", completion: .directory)
   var outputFolder: String?
 

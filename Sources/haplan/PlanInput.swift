@@ -1,5 +1,6 @@
 import CheckPipeline
 import ClusterModel
+import FormatSupport
 import InputLoading
 import OutputSupport
 import Planning
@@ -34,13 +35,13 @@ struct PlanInput {
     if let file = input.list.inputs.first?.file, input.list.inputs.count == 1 {
       Output.protect(file)
       read = PlanRequestReader.read(file, named: PathName.stem(file.path))
+      if read != nil, let problem = file.withoutComments.encodingProblem {
+        read?.problems = [problem]
+      }
       if read == nil, !goals.isAsWritten,
         let servers = ServerListReading(input.list, options: input.request.options)
       {
         read = ServerPlanRequest.request(for: servers, goals: goals, from: existing)
-      }
-      if read != nil, let problem = FileReading.encodingProblem(in: file.withoutComments) {
-        read?.problems = [problem]
       }
       if let problems = read?.problems, !problems.isEmpty {
         Output.printDiagnostics(

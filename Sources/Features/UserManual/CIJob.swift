@@ -4,7 +4,13 @@ internal import Syntax
 /// The CI jobs that `init --ci` writes. Both install haplan with the same shell commands.
 struct CIJob {
   /// The default for `HAPLAN_RELEASE`; without it, the user must set that variable.
-  let release: ReleaseAddress?
+  let source: JobSource?
+
+  /// The image with the Swift version that haplan is tested with.
+  static let swiftImage = "swift:6.3.1"
+
+  /// Whether the job can build haplan, and so needs Swift and a cache.
+  private var canBuild: Bool { if case .release = source { false } else { true } }
 
   /// The name and location of the setting on GitHub.
   static let gitHubSetting =
@@ -16,31 +22,108 @@ struct CIJob {
     "rules: [{if: $CI_MERGE_REQUEST_IID}, {if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH}]"
   /// The value that the variable needs.
   static var value: String {
-    "the URL of the directory with haplan-\(HaplanVersion.text)-linux-amd64.tar.gz and checksums.txt"
+    "haplan's Git URL (URL.git#COMMIT), or the URL of a directory with its release files"
   }
 
-  /// Returns the commands that unpack a verified release into `$name` in the current directory.
-  private func install(setting: String, indent: Int) -> String {
+  /// The commands that unpack a verified release, and set `$bin` to its directory.
+  private static var download: String {
     """
-    if [ -z "${HAPLAN_RELEASE:-}" ]; then
-      echo "Set \(setting)" >&2
-      echo "to \(Self.value)." >&2
-      exit 2
-    fi
     case "$(uname -m)" in x86_64) arch=amd64 ;; *) arch=arm64 ;; esac
     name="haplan-\(HaplanVersion.text)-linux-$arch"
     curl -fsSLO "${HAPLAN_RELEASE%/}/$name.tar.gz"
     curl -fsSLO "${HAPLAN_RELEASE%/}/checksums.txt"
     grep " $name.tar.gz\\$" checksums.txt | sha256sum --check
     tar xzf "$name.tar.gz"
-    """.split(separator: "\n").joined(separator: "\n" + String(repeating: " ", count: indent))
+    bin="$PWD/$name"
+    """
   }
+
+  /// Returns the commands that build haplan unless the cache has it, and set `$bin` to its directory.
+  private static func build(cache: String) -> String {
+    """
+    bin="\(cache)/$(echo "$HAPLAN_RELEASE \(swiftImage) $(uname -m)" | sha256sum | cut -c-16)"
+    if [ ! -x "$bin/haplan" ]; then
+      git clone -q "${HAPLAN_RELEASE%#*}" source
+      case "$HAPLAN_RELEASE" in *#*) git -C source checkout -q "${HAPLAN_RELEASE##*#}" ;; esac
+      source/bin/haplan --version
+      rm -rf "\(cache)"
+      mkdir -p "$bin"
+      cp source/.build/haplan "$bin"
+    fi
+    # A fresh image lacks the library that a cached binary needs.
+    "$bin/haplan" --version || { apt-get update -q && apt-get install -y -q libyaml-0-2; }
+    """
+  }
+
+  /// Returns the commands that install haplan from the variable's URL, and set `$bin` to its directory.
+  private func install(setting: String, cache: String, indent: Int) -> String {
+    let eitherKind = """
+      case "$HAPLAN_RELEASE" in
+        *.git | *#*)
+          \(Self.indented(Self.build(cache: cache), by: 4))
+          ;;
+        *)
+          \(Self.indented(Self.download, by: 4))
+          ;;
+      esac
+      """
+    let commands = """
+      if [ -z "${HAPLAN_RELEASE:-}" ]; then
+        echo "Set \(setting)" >&2
+        echo "to \(Self.value)." >&2
+        exit 2
+      fi
+      \(canBuild ? eitherKind : Self.download)
+      """
+    return Self.indented(commands, by: indent)
+  }
+
+  /// Indents every line but the first.
+  private static func indented(_ text: String, by width: Int) -> String {
+    text.replacing("\n", with: "\n" + String(repeating: " ", count: width))
+  }
+
+  /// Returns YAML that only a job which can build haplan needs, to follow the end of a line.
+  private func ifBuilding(_ yaml: String, indent: Int) -> String {
+    canBuild ? Self.indented("\n" + yaml, by: indent) : ""
+  }
+
+  private var variableComment: String {
+    canBuild
+      ? "haplan's Git URL and #COMMIT, or the URL of a directory with its release files."
+      : "The URL of the directory with the release files."
+  }
+
+  /// The steps that prepare the Swift image, and restore the cached binary.
+  private static let gitHubPreparation = """
+    - name: Prepare the container
+      run: |
+        command -v jq > /dev/null && command -v curl > /dev/null ||
+          { apt-get update -q && apt-get install -y -q curl jq; }
+        git config --global --add safe.directory "$PWD"
+    - uses: actions/cache/restore@v5
+      id: cache
+      \(indented(gitHubCache, by: 2))
+    """
+
+  private static let gitHubCache = """
+    with:
+      path: ${{ runner.temp }}/haplan
+      key: haplan-\(swiftImage)-${{ runner.arch }}-${{ env.HAPLAN_RELEASE }}
+    """
+
+  private static let gitHubSave = """
+    # Saving now keeps the binary even if the check fails.
+    - uses: actions/cache/save@v5
+      if: steps.cache.outputs.cache-hit != 'true'
+      \(indented(gitHubCache, by: 2))
+    """
 
   /// The GitHub Actions workflow.
   var gitHub: String {
     """
     # Checks the control plane on every change, and reports regressions in pull requests.
-    # haplan's GitHub Action is shorter, and needs no release files: see docs/ci.md in haplan's repository.
+    # haplan's GitHub Action is shorter: see docs/ci.md in haplan's repository.
     name: haplan
     on:
       pull_request:
@@ -52,20 +135,20 @@ struct CIJob {
       security-events: write
     jobs:
       haplan:
-        runs-on: ubuntu-latest
+        runs-on: ubuntu-latest\(ifBuilding("container: \(Self.swiftImage)", indent: 4))
         env:
-          # The URL of the directory with the release files.
-          HAPLAN_RELEASE: ${{ vars.HAPLAN_RELEASE\(release.map { " || '\($0.url)'" } ?? "") }}
+          # \(variableComment)
+          HAPLAN_RELEASE: ${{ vars.HAPLAN_RELEASE\(source.map { " || '\($0.address)'" } ?? "") }}
         steps:
           - uses: actions/checkout@v5
             with:
-              fetch-depth: 0
+              fetch-depth: 0\(ifBuilding(Self.gitHubPreparation, indent: 6))
           - name: Install haplan
             id: install
             run: |
-              cd "$RUNNER_TEMP"
-              \(install(setting: Self.gitHubSetting, indent: 10))
-              echo "$PWD/$name" >> "$GITHUB_PATH"
+              cd "$RUNNER_TEMP"\(ifBuilding("mkdir -p haplan", indent: 10))
+              \(install(setting: Self.gitHubSetting, cache: "$RUNNER_TEMP/haplan", indent: 10))
+              echo "$bin" >> "$GITHUB_PATH"\(ifBuilding(Self.gitHubSave, indent: 6))
           - name: Check
             run: |
               # For a pull request, the next step writes the summary.
@@ -115,13 +198,14 @@ struct CIJob {
       haplan:
         # This must be one of the pipeline's stages.
         stage: \(YAMLText.scalar(Self.stage(in: pipeline)))
-        image: debian:stable-slim
+        image: \(canBuild ? Self.swiftImage : "debian:stable-slim")\(ifBuilding("cache: {key: haplan, paths: [.build/haplan-ci/], when: always}", indent: 2))
         # If your other jobs run in merge request pipelines, uncomment the next line, or this job
         # cannot block a merge. Otherwise leave it, or those pipelines would skip your other jobs.
         # \(Self.gitLabRules)
         variables:
-          # The URL of the directory with the release files. A CI/CD variable overrides it.
-          HAPLAN_RELEASE: "\(release?.url ?? "")"
+          # \(variableComment)
+          # A CI/CD variable overrides it.
+          HAPLAN_RELEASE: "\(source?.address ?? "")"
           GIT_DEPTH: "0"
         before_script:
           - |
@@ -131,8 +215,8 @@ struct CIJob {
             fi
           - |
             cd "$(mktemp -d)"
-            \(install(setting: Self.gitLabSetting, indent: 6))
-            export PATH="$PWD/$name:$PATH"
+            \(install(setting: Self.gitLabSetting, cache: "$CI_PROJECT_DIR/.build/haplan-ci", indent: 6))
+            export PATH="$bin:$PATH"
             cd "$CI_PROJECT_DIR"
         script:
           - haplan check --report gitlab=gl-code-quality-report.json --report junit=haplan.xml .

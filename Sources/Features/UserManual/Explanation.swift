@@ -9,7 +9,7 @@ package enum Explanation {
   /// The names of all rules, topics, manual pages and spec sections.
   package static var names: [String] {
     Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names + [
-      "ssh", inputProblem.name,
+      "ssh", inputProblem.name, marks.name, accept.name,
     ] + ManagingTool.documented.map(\.page)
       + specKeys.sections.map { Reference.dottedPath($0.path) }.filter { !$0.isEmpty }.uniqued
   }
@@ -17,7 +17,7 @@ package enum Explanation {
   /// The list of topics that `explain` prints without a name.
   package static var index: String {
     let rows =
-      (Topics.all + [inputProblem]).map { ($0.name, $0.title) } + [
+      (Topics.all + [inputProblem, marks, accept]).map { ($0.name, $0.title) } + [
         ("options", "options that most commands share"), ("spec", "the keys of a cluster spec"),
         ("plan-request", "the keys of a plan request"),
         ("configuration", ".haplan.yaml, suppressions and baselines"),
@@ -48,6 +48,35 @@ package enum Explanation {
       file was read.
       """)
 
+  private static let marks = Topics(
+    name: "marks", title: "x and ? in front of a cluster",
+    text: """
+      x   The control plane is down, or has a single point of failure.
+      ?   The input lacks a fact that could change the verdict. The lines below the
+          headline name the fact, and `Next` shows how to provide it.
+
+      A cluster without a mark survives the failures that its headline names.
+
+      Findings decide the exit status, and marks do not. If a run passes with an `x`,
+      its last line gives the reason: the cluster is a lab, its risk is accepted, or
+      the verdict rests on a guess.
+      """)
+
+  private static let accept = Topics(
+    name: "accept", title: "accepting a risk",
+    text: """
+      To accept a finding, add a comment on its line or the line above:
+
+        # haplan: ignore[etcd-two-members] third node on order until=2099-03-31
+
+      `haplan check --add-ignore --reason 'YOUR REASON' .` writes one for every finding.
+      The summary and `table` show the reason. After the optional `until=` date, the
+      finding is reported again.
+
+      If `diff` fails without a finding, add `# haplan: ignore[regression] REASON` to the
+      changed file. `haplan explain configuration` also covers baselines and `ignore`.
+      """)
+
   private static var specKeys: Reference {
     Reference(ClusterSchema.document, repeatsSharedMappings: true)
   }
@@ -67,10 +96,11 @@ package enum Explanation {
     zone zones rack racks region regions site sites datacenter datacenters failure-domain failure-domains \
     availability-zones az two-zones two-sites two-datacenters two-data-centers witness tie-breaker
     """,
-    "survive": "requirement requirements",
+    "survive": "requirement requirements", "marks": "x ? mark", "profiles": "lab labs profile",
     "recovery": "recover repair restore disaster-recovery quorum-loss lost-quorum",
     "configuration":
       "config suppress suppression suppressions baseline baselines ignore .haplan.yaml",
+    "accept": "accepted add-ignore",
     "output": "exit-status exit-code exit-codes json",
     "etcd-servers-incomplete": "etcd-servers etcd-endpoints",
     "lb-single-instance": "load-balancer load-balancers loadbalancer lb",
@@ -86,7 +116,8 @@ package enum Explanation {
 
   /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
-    let topics = Topics.all + [inputProblem, Topics.recovery(named: name)].compactMap(\.self)
+    let topics =
+      Topics.all + [inputProblem, marks, accept, Topics.recovery(named: name)].compactMap(\.self)
     if let topic = topics.first(where: {
       $0.name == name || $0.name == name + "s"
     }) {

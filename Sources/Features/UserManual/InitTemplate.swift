@@ -17,24 +17,21 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     }
   }
 
-  /// Returns the content of the file. `release` is where a CI job downloads haplan by default, and
+  /// Returns the content of the file. `source` is where a CI job gets haplan by default, and
   /// `existing` is the content of the file that the user already has.
-  package func text(release: ReleaseAddress?, existing: [UInt8] = []) -> String {
+  package func text(source: JobSource?, existing: [UInt8] = []) -> String {
     switch self {
-    case .github: CIJob(release: release).gitHub
-    case .gitlab: CIJob(release: release).gitLab(for: existing)
+    case .github: CIJob(source: source).gitHub
+    case .gitlab: CIJob(source: source).gitLab(for: existing)
     case .preCommit: Self.hooks
     }
   }
 
-  /// The step that remains if no release URL is known; `nil` if nothing is downloaded.
+  /// The step that remains if no URL is known; `nil` if nothing is installed.
   package var releaseHelp: String? {
     guard self != .preCommit else { return nil }
     let setting = self == .github ? CIJob.gitHubSetting : CIJob.gitLabSetting
-    let help =
-      "the job cannot download haplan yet: set \(setting) to \(CIJob.value), or pass --from URL"
-    guard self == .github else { return help }
-    return help + ". To avoid hosting these files, use the GitHub Action in haplan's docs/ci.md"
+    return "set \(setting) to \(CIJob.value), or pass --from URL"
   }
 
   /// The step without which the job may not block a merge; `nil` if there is none.

@@ -7,7 +7,7 @@ package enum Manual {
   package static let names = ["cluster-spec", "plan-request", "configuration", "output", "topics"]
 
   /// The topics that the page of topics leaves out, because a guide covers them.
-  private static let topicsWithGuides = ["descriptions", "recovery"]
+  private static let topicsWithGuides = ["descriptions", "recovery", "topologies"]
 
   /// Returns the page or rule page with this name, or `nil` if there is none.
   package static func markdown(of name: String) -> String? {

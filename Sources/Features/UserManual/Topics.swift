@@ -171,8 +171,8 @@ package struct Topics: Sendable {
 
       Two more waits can add to a failover:
 
-        a dead etcd member   10 s + P      38.2 s in all
-        a load balancer      up to 45 s    68.8 s in all (takeoverAfterHang)
+        a dead etcd member   10 s + P
+        a load balancer      up to 45 s (takeoverAfterHang)
 
       A wait counts only if the failure causes it, so a crashed process has none. A
       cluster's figure is the worst time over the loss of one process, machine or

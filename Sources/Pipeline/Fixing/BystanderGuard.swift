@@ -44,14 +44,29 @@ struct BystanderGuard {
     batchSize = batch.count
 
     // A finding without a cluster is about the text itself, so every cluster that reads it has the fault.
-    let clustersByFile = before.reading.clustersBySharedFile
+    let clustersByFile = Self.clustersBySharedFile(in: before)
     suspects = batch.filter { proposal in
       proposal.cluster != nil && proposal.edits.contains { clustersByFile[$0.span.file] != nil }
     }
+
     let files = suspects.flatMap(\.edits).map(\.span.file).uniqued
     specs = files.flatMap { clustersByFile[$0] ?? [] }.uniqued(by: \.name).map {
       ($0.name, $0.specText)
     }
+  }
+
+  /// Returns the clusters that use each file through any path, for the files that several of them use.
+  private static func clustersBySharedFile(in state: FixState) -> [FileID: [Cluster]] {
+    guard state.reading.describedClusters.count > 1 else { return [:] }
+
+    let filesOfCluster = state.reading.filesWithCompanions()
+    var clusters: [FileID: [Cluster]] = [:]
+    for cluster in state.reading.describedClusters {
+      for file in filesOfCluster(cluster).flatMap(state.links.all(leadingTo:)).uniqued {
+        clusters[file, default: []].append(cluster)
+      }
+    }
+    return clusters.filter { $0.value.count > 1 }
   }
 
   /// Returns a few subsets such that each name is without each other name in one of them. A cluster's own
@@ -82,12 +97,7 @@ struct BystanderGuard {
     let proposal = proposals[0]
     suspects.removeAll { $0.identity == proposal.identity && $0.edits == proposal.edits }
     let bystanders = bystanders(of: proposal, among: others).sorted()
-    if bystanders.isEmpty { return }
-
-    let reason =
-      "the edit would also change the \(Words.noun("cluster", for: bystanders.count)) \(Words.few(bystanders))"
-    found.append(
-      FixConflict(path: proposal.identity.path, reason: reason, culprit: proposal.identity))
+    if let conflict = FixConflict(of: proposal, changing: bystanders) { found.append(conflict) }
   }
 
   private func clusters(changedBy proposals: [Proposal]) -> Set<String> {
@@ -97,9 +107,7 @@ struct BystanderGuard {
   }
 
   private func reading(after groups: [[TextEdit]]) -> Reading {
-    var edits = EditSet()
-    for group in groups { _ = edits.add(group, path: before.path) }
-    return before.reading(after: edits)
+    before.reading(after: before.editSet(of: groups))
   }
 
   private func changedClusters(in reading: Reading) -> Set<String> {
@@ -120,7 +128,9 @@ struct BystanderGuard {
     if topology.change.madeUp.contains(.vip) { return changed }
 
     // A plan may fix several faults. The edits that a cluster's own plan lacks must leave it as it is.
-    let needed = Dictionary(neededTopologyEdits.map { ($0.change.cluster, $0.edits) }) { first, _ in
+    let needed = Dictionary(
+      neededTopologyEdits.map { [before] in ($0.change.cluster, before.links.mirroring($0.edits)) }
+    ) { first, _ in
       first
     }
     let namesByUnneededEdits = Dictionary(grouping: changed) { name in
@@ -138,9 +148,10 @@ struct BystanderGuard {
   /// Returns the names of the clusters that have the finding which a proposal fixes, or the same fix.
   private func clusters(withFaultOf proposal: Proposal) -> [String] {
     let findings = before.report.findings + before.report.suppressed.map(\.finding)
+    let edits = Set(before.links.mirroring(proposal.edits))
     return findings.filter { other in
       proposal.findings.contains { $0.rule == other.rule && $0.span == other.span }
-        || other.fixes.contains { $0.edits == proposal.edits }
+        || other.fixes.contains { Set(before.links.mirroring($0.edits)) == edits }
     }.compactMap(\.cluster)
   }
 }
@@ -155,5 +166,18 @@ extension TextEdit {
 
 extension Cluster {
   /// The machines and flags, as `convert` prints them.
-  fileprivate var specText: [UInt8] { SpecBuilder(self).spec.render() }
+  var specText: [UInt8] { SpecBuilder(self).spec.render() }
+}
+
+extension FixConflict {
+  /// Returns `nil` if the proposal changes no other cluster.
+  init?(of proposal: Proposal, changing clusters: [String]) {
+    if clusters.isEmpty { return nil }
+
+    let noun = Words.noun("cluster", for: clusters.count)
+    self.init(
+      path: proposal.identity.path,
+      reason: "the edit would also change the \(noun) \(Words.few(clusters))",
+      culprit: proposal.identity)
+  }
 }

@@ -58,20 +58,22 @@ struct FixConflict {
   private struct Place {
     let identity: FindingIdentity
     let range: Range<Int>
+    /// The source text, which tells the neighboring items of a list apart.
+    let text: String
 
     /// Returns the place after a file's edits. `positions` is `nil` if the file was not edited.
     func moved(by positions: EditSet.Positions?) -> Place {
-      Place(identity: identity, range: positions?.range(after: range) ?? range)
+      Place(identity: identity, range: positions?.range(after: range) ?? range, text: text)
     }
 
     /// Returns whether two places of one rule and file belong to the same finding: they overlap, or
-    /// they are adjacent and have the same identity.
+    /// they are adjacent and have the same identity and text.
     func matches(_ other: Place) -> Bool {
       let overlaps =
         range.lowerBound < other.range.upperBound && other.range.lowerBound < range.upperBound
       let touches =
         range.lowerBound <= other.range.upperBound && other.range.lowerBound <= range.upperBound
-      return overlaps || (touches && identity == other.identity)
+      return overlaps || (touches && identity == other.identity && text == other.text)
     }
   }
 
@@ -251,7 +253,9 @@ struct FixConflict {
     let path = report.files.file(finding.span.file)?.path ?? ""
     return (
       Key(rule: finding.rule, path: path),
-      Place(identity: finding.identity, range: finding.span.range)
+      Place(
+        identity: finding.identity, range: finding.span.range,
+        text: report.files.file(finding.span.file)?.text(finding.span) ?? "")
     )
   }
 }

@@ -105,10 +105,8 @@ package struct FixResult {
   /// The changed files, sorted by path.
   package internal(set) var changes: [Change] = []
 
-  /// The new contents of the changed files, by path.
-  package var texts: [String: [UInt8]] {
-    Dictionary(uniqueKeysWithValues: changes.map { ($0.path, $0.after) })
-  }
+  /// The new contents of the changed files, by every path that leads to them.
+  package internal(set) var texts: [String: [UInt8]] = [:]
 
   /// The reasons why the fixes and changes that remain were not made.
   package var obstacles: [Obstacle] { skipped.compactMap(\.obstacle) + unwritten.map(\.obstacle) }
@@ -121,6 +119,7 @@ package struct FixResult {
     var result = self
     let reasons = Dictionary(failures.map { ($0.path, $0.reason) }) { first, _ in first }
     result.changes.removeAll { reasons[$0.path] != nil }
+    result.texts = texts.filter { reasons[$0.key] == nil }
     result.topologyChanges.removeAll { reasons[$0.path] != nil }
     result.edits.removeAll { reasons[$0.path] != nil }
     result.applied = []

@@ -16,12 +16,14 @@ struct FixState {
   let files: [String: SourceFile]
   let reasonsNotToEdit: [FileID: String]
   let list: InputList
+  let links: LinkedFiles
+  let unlistedClusters: UnlistedClusters
   private let options: Options
 
   /// Reads and checks the inputs, unless the caller has their `reading` or their `report` already.
   init(
     _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], reading: Reading? = nil,
-    report: CheckReport? = nil
+    report: CheckReport? = nil, unlistedClusters: UnlistedClusters? = nil
   ) {
     self.list = list
     self.options = options
@@ -33,6 +35,8 @@ struct FixState {
     self.report = report ?? Checking.report(of: self.reading, options: options, detail: detail)
     reportOfAllRules = Checking.reportOfAllRules(of: self.reading, options: options) ?? self.report
     reasonsNotToEdit = self.reading.reasonsNotToEdit
+    links = LinkedFiles(in: self.reading)
+    self.unlistedClusters = unlistedClusters ?? UnlistedClusters(besides: self.reading)
 
     // A file with an origin was rendered from a template.
     let editableFiles = self.reading.files.filter { $0.origin == nil }
@@ -46,8 +50,20 @@ struct FixState {
 
   func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
 
+  /// Adds the edits of a fix to a set, through every path to their files. Returns `false` if they overlap others.
+  func add(_ edits: [TextEdit], to set: inout EditSet) -> Bool {
+    set.add(links.mirroring(edits), path: path)
+  }
+
+  /// Returns the edits of several fixes that do not overlap.
+  func editSet(of fixes: [[TextEdit]]) -> EditSet {
+    var set = EditSet()
+    for edits in fixes { _ = add(edits, to: &set) }
+    return set
+  }
+
   func applying(_ edits: EditSet) -> FixState {
-    FixState(list, options: options, texts: texts(after: edits))
+    FixState(list, options: options, texts: texts(after: edits), unlistedClusters: unlistedClusters)
   }
 
   /// Reads the inputs with more edits, without checking them.
@@ -56,7 +72,7 @@ struct FixState {
     return Reading.read(list.with(texts), options: options, texts: texts)
   }
 
-  private func texts(after edits: EditSet) -> [String: [UInt8]] {
+  func texts(after edits: EditSet) -> [String: [UInt8]] {
     var texts = texts
     for path in edits.byPath.keys {
       texts[path] = edits.apply(to: texts[path] ?? files[path]?.bytes ?? [], path: path)

@@ -137,7 +137,7 @@ package struct FixVerifier {
       let finding = Key(
         path: entry.key.path, range: entry.key.range, finding: entry.key.finding, title: "")
       let isAlternative = !seenFindings.insert(finding).inserted
-      if !isAlternative, edits.add(entry.proposal.edits, path: state.path) {
+      if !isAlternative, state.add(entry.proposal.edits, to: &edits) {
         batch.append(entry)
       } else {
         rest.append(entry)
@@ -162,6 +162,7 @@ package struct FixVerifier {
     guard options.usesShortcuts else { return nil }
 
     let files = offers.flatMap { [$0.span.file] + $1.edits.map(\.span.file) }
+      .uniqued.flatMap(LinkedFiles(in: reading).all(leadingTo:))
     let unaffected = Set(list.inputs.map(\.file.path)).subtracting(paths(affectedBy: Set(files)))
     guard unaffected.count > list.inputs.count / 2 else { return nil }
 

@@ -4,6 +4,7 @@ package import InputLoading
 internal import Reports
 internal import Rules
 internal import Syntax
+internal import SystemCalls
 
 /// Computes the fixed files in memory, in the four steps of `run()`.
 ///
@@ -230,7 +231,7 @@ package struct Fixer {
       let proposal = isolator.replacements[original.identity].map(original.with) ?? original
       guard !isolator.hasRejected(proposal), reasonToRefuse(proposal.edits) == nil else { continue }
 
-      let fitsBatch = edits.add(proposal.edits, path: state.path)
+      let fitsBatch = state.add(proposal.edits, to: &edits)
       if fitsBatch { batch.append(proposal) }
     }
     return batch
@@ -272,16 +273,22 @@ package struct Fixer {
     result.edits = log.edits(in: state)
     result.unwritten = plans.compactMap { $0.unwritten(obstacle: obstacle) }
     result.answers = plans.map(\.entry)
+    result.texts = state.texts
     result.changes = changedFiles()
     return result
   }
 
-  /// Returns the files that differ from the originals, sorted by path.
+  /// Returns the files that differ from the originals, sorted by path. Of several paths to a file, it has the real one.
   private func changedFiles() -> [FixResult.Change] {
     let editedFiles = state.texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }
     return editedFiles.compactMap { path, after in
       let before = original.files[path]?.bytes ?? []
-      return before == after ? nil : FixResult.Change(path: path, before: before, after: after)
+      let paths =
+        original.files[path].map { original.links.all(leadingTo: $0.id).map(original.path) } ?? []
+      let real =
+        paths.first { System.kind(of: $0, followingLinks: false) == .file } ?? paths.first ?? path
+      return before == after || path != real
+        ? nil : FixResult.Change(path: path, before: before, after: after)
     }
   }
 

@@ -89,9 +89,7 @@ struct HarmIsolator {
 
   /// Applies a batch to a copy of the files, reads them back, and looks for harm.
   private func trial(of batch: [Proposal], in before: FixState) -> Trial {
-    var edits = EditSet()
-    // The proposals of a batch were chosen not to overlap.
-    for proposal in batch { _ = edits.add(proposal.edits, path: before.path) }
+    let edits = before.editSet(of: batch.map(\.edits))
     let after = before.applying(edits)
 
     let conflicts = conflicts(causedBy: batch, edits: edits, before: before, after: after)
@@ -119,6 +117,8 @@ struct HarmIsolator {
     if case .accept = way {
       conflicts += DeclaredValues.changedData(before: before, after: after, edits: edits)
       conflicts += FixConflict.changedClusters(before: before, after: after)
+    } else {
+      conflicts += before.unlistedClusters.conflicts(in: batch, before: before)
     }
     return conflicts
   }

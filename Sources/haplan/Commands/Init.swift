@@ -17,7 +17,7 @@ struct Init: ParsableCommand {
         haplan init --clusters         only .haplan.yaml, with the clusters that were found
         haplan init --ci pre-commit    .pre-commit-config.yaml
         haplan init --ci github --print
-        haplan init --ci gitlab --from https://files.example.com/haplan/v0.1.0
+        haplan init --ci gitlab --from https://git.example.com/tools/haplan.git
 
       If the current directory already has config for one cluster, the spec lists those files as \
       its sources. If it has any control-plane config or an Ansible inventory, .haplan.yaml lists the \
@@ -36,7 +36,7 @@ struct Init: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "URL of the directory that the CI job downloads haplan's release files from.",
+      "Git URL that the CI job builds haplan from (URL.git or URL#COMMIT), or URL of a directory with release files.",
       valueName: "url"))
   var from: String?
 
@@ -46,21 +46,27 @@ struct Init: ParsableCommand {
     if ci?.releaseHelp == nil {
       throw ValidationError("--from requires --ci github or --ci gitlab")
     }
-    if ReleaseAddress(from) == nil {
-      throw ValidationError("--from must be an http or https URL without credentials or a query")
+    if JobSource(from) == nil {
+      throw ValidationError(
+        "--from must be a Git URL, or an http or https URL without credentials or a query")
     }
   }
 
   func run() throws {
-    let release = from.flatMap(ReleaseAddress.init) ?? .ofThisBuild
+    var source = from.flatMap(JobSource.init) ?? ReleaseAddress.ofThisBuild.map(JobSource.release)
+    if case .repository(let repository) = source {
+      let pinned = repository.pinned
+      for notice in pinned.notices { Output.notice(notice) }
+      source = .repository(pinned)
+    }
     let existing = ci.flatMap { try? System.read($0.path, limit: SyntaxLimits.fileBytes) }
     let files: [(path: String, text: [UInt8])] =
       if let ci {
-        [(ci.path, Array(ci.text(release: release, existing: existing ?? []).utf8))]
+        [(ci.path, Array(ci.text(source: source, existing: existing ?? []).utf8))]
       } else {
         try starterFiles()
       }
-    defer { if release == nil, let help = ci?.releaseHelp { Output.notice(help) } }
+    defer { if source == nil, let help = ci?.releaseHelp { Output.notice(help) } }
     if isPrinting {
       try Output.print(files[0].text)
       return Output.printToStandardError(ci?.mergeHelp ?? "")
@@ -77,9 +83,9 @@ struct Init: ParsableCommand {
     let refused = kept.map(\.path).filter { !pair.contains($0) || written.isEmpty }
     for path in refused where path != InitTemplate.schemaPath {
       if ci == .gitlab {
-        let source = from.map { " --from " + ShellWord.quoted($0) } ?? ""
+        let option = source.map { " --from " + ShellWord.quoted($0.address) } ?? ""
         Output.notice(
-          "\(path) already exists; to append the job, run `haplan init --ci gitlab\(source) --print >>\(path)`"
+          "\(path) already exists; to append the job, run `haplan init --ci gitlab\(option) --print >>\(path)`"
         )
         continue
       }

@@ -193,8 +193,9 @@ import Testing
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancers: {zones: {a: 2}}",
         "move a control-plane node from zone a to a third zone and a load balancer from zone a to zone b"
       ),
+      ("controlPlane: {zones: {a: 3}}\netcd: stacked", nil),
       (
-        "controlPlane: {zones: {a: 3}}\netcd: stacked",
+        "controlPlane: {zones: {a: 3}}\netcd: stacked\nrequirements: {survive: [1 zone]}",
         "move a control-plane node from zone a to a second zone and another to a third zone"
       ),
       ("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked", nil),

@@ -47,6 +47,7 @@ import Testing
     edit(
       "Vagrantfile", "(1..⟦3|1⟧).each do |i|\n  config.vm.define \"master-#{i}\"\nend", fails: true),
     edit("Vagrantfile", "NODE_COUNT = ⟦3|1⟧", fails: true),
+    edit("Vagrantfile", "NUM_CONTROL_NODES = ⟦3|2⟧", fails: true),
     edit("prod.tfvars", "control_plane_size = ⟦3|1⟧ * 1", fails: true),
     edit("vms.tf", "variable \"etcd_nodes\" {\n  default = var.n - ⟦0|2⟧\n}", fails: true),
     edit("patches/size.yaml", "kind: TalosControlPlane\nspec:\n  replicas: ⟦3|1⟧", fails: true),

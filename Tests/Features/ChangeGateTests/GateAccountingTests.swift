@@ -117,7 +117,7 @@ import Testing
     GateRow(
       "a move between zones", zoned("a", "a", "b", "b", "c"), zoned("a", "a", "a", "b", "c"),
       fails: true,
-      says: ["(worse): zone of m3 b → a"]),
+      says: ["(worse): m3 moved from zone b to zone a"]),
     GateRow(
       "any other change", units,
       units.mapValues { $0.replacing("timeout client 1h", with: "timeout client 5s") }, fails: true,

@@ -109,14 +109,14 @@ import Testing
       "no file gives the nodes", kubeadm, kubeadm, fails: false,
       says: [
         "? shop: not guarded", "Next write `{sources: [kubeadm.yaml], controlPlane: {count: N}}`",
-        "passed: 1 cluster not guarded",
+        "passed: no regressions; 1 cluster not guarded",
       ],
       omits: ["unchanged"]),
     GateRow(
       "only .haplan.yaml gives them", kubeadm + declared, kubeadm + declared, fails: false,
       says: ["not guarded"]),
     GateRow(
-      "a spec counts them", counted, counted, fails: false, says: ["1 cluster unchanged"],
+      "a spec counts them", counted, counted, fails: false, says: ["passed: no regressions"],
       omits: ["guarded"]),
     GateRow(
       "each has a file", talos(nodes: 3) + declared, talos(nodes: 3) + declared, fails: false,
@@ -168,7 +168,7 @@ import Testing
     GateRow(
       "a Talos patch", talos(nodes: 3) + patch("election-timeout: '1000'"),
       talos(nodes: 3) + patch("election-timeout: '5000'"),
-      fails: true, says: ["cannot compare talos/patches/etcd.yaml"]),
+      fails: true, says: ["--election-timeout 1000 → 5000"]),
     GateRow(
       "another line of a Talos patch", talos(nodes: 3) + patch("log-level: info"),
       talos(nodes: 3) + patch("log-level: warn"),

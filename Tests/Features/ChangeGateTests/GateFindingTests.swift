@@ -37,7 +37,7 @@ import Testing
       fails: false),
     GateRow(
       "an old warning", stacked("count: 4"), stacked("count: 4"), fails: false,
-      says: ["1 cluster unchanged"]),
+      says: ["passed: no regressions"]),
     GateRow(
       "an old warning in other words", stacked("count: 4"), stacked("count: 6"), fails: false,
       omits: ["gone"]),

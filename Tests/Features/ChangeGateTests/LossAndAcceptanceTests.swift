@@ -75,7 +75,7 @@ import Testing
 
   @Test(arguments: [
     GateRow(
-      "only the base is encrypted", ["hosts.ini": "\0GITCRYPT\0abc"], .inventory(nodes: 2),
+      "only the base is encrypted", ["hosts.ini": vault], .inventory(nodes: 2),
       fails: false,
       says: ["not compared: hosts.ini"], omits: ["(new)"]),
     GateRow("only the head is encrypted", .inventory(nodes: 3), ["hosts.ini": vault], fails: true),

@@ -81,7 +81,7 @@ import Testing
       expected: [
         #"problem 3:1 "node": kind does not recognize `node` and rejects the file; did you mean `nodes`?"#,
         #"problem 5:9 "master": kind does not recognize the role `master`"#,
-        #"problem 8:5 "role": kind does not recognize `role` here and rejects the file"#,
+        #"mark 8:5 "role""#,
       ]),
     ReadingCase(
       title: "an unrelated kind",

@@ -1,3 +1,4 @@
+import ClusterModel
 import FormatSupport
 import FormatTestSupport
 import Syntax
@@ -89,8 +90,12 @@ import Testing
     throws
   {
     try #require(mistake.text != mistake.sample.text)
-    let problems = Rendering(mistake.text, path: mistake.sample.path).result.problems
-    #expect(!problems.isEmpty)
+    let result = Rendering(mistake.text, path: mistake.sample.path).result
+    // A later release may accept a word or a value that is not on haplan's lists.
+    let isUnfamiliar = result.parts.flatMap(\.stated.marks).contains {
+      if case .unfamiliar = $0.kind { true } else { false }
+    }
+    #expect(!result.problems.isEmpty || isUnfamiliar)
   }
 
   @Test(

@@ -176,7 +176,7 @@ enum ShapeNames {
 
   static func camel(_ name: String) -> String {
     let own = [
-      "etcd-cafile": "etcdCAFile", "etcd-certfile": "etcdCertFile", "etcd-keyfile": "etcdKeyFile",
+      "etcd-cafile": "etcdCaFile", "etcd-certfile": "etcdCertFile", "etcd-keyfile": "etcdKeyFile",
     ]
     if let own = own[name] { return own }
     let words = name.split(separator: "-").map(String.init)

@@ -195,7 +195,7 @@ import Testing
       says: "error[etcd-two-members]"),
     Row(
       "a hybrid group may add a node", ["hosts.ini": "[hybrid]\nh1\n" + twoServers],
-      exits: 0, says: "control-plane-group: k3s_servers}]` to .haplan.yaml"),
+      exits: 0, says: "paths: [hosts.ini] control-plane-group: k3s_servers"),
     Row(
       "the group is confirmed",
       declaring(["hosts.ini": twoMasters], "control-plane-group: masters"), exits: 1,
@@ -203,7 +203,7 @@ import Testing
     Row("a default has two nodes", defaultCount, exits: 1, says: "error[etcd-two-members]"),
     Row(
       "a sample overrides the default", overriddenCount, exits: 0,
-      says: "rests on a guess: to confirm it"),
+      says: "control-planes: found passed: 1 warning"),
     Row(
       "the count is confirmed", declaring(overriddenCount, "control-planes: found"), exits: 1,
       says: "error[etcd-two-members]"),
@@ -214,7 +214,7 @@ import Testing
       "a level lets the fault pass", spec: "controlPlane: {count: 2}", flags: "--fail-on never",
       exits: 0, says: "; the risk in shop is accepted"),
   ])
-  func `a guess passes, and the last line says how to confirm it`(_ row: Row) throws {
+  func `a guess passes, and the output says how to confirm it`(_ row: Row) throws {
     try row.check()
   }
 

@@ -44,6 +44,7 @@ import Testing
       exits: 0, says: "warning[two-zone-control-plane]"),
     Row(
       "unused zones", spec: "availability_zones: [a, b, c]", "masters: {count: 3, zone: a}",
+      "etcd: stacked",
       exits: 1,
       says: "error[single-point-of-failure]"),
     Row("one zone", spec: placed(in: "zone", "aaa"), exits: 0, says: "but not of zone a"),
@@ -103,7 +104,7 @@ import Testing
         "clusters/dev/config.yaml": k3s,
         "clusters/prod/cluster.yaml": "name: prod\nmasters: 3\netcd: stacked\n",
       ],
-      exits: 0, says: "dev: not highly available"),
+      exits: 0, says: "? dev (lab): "),
   ])
   func `one node is a lab unless its name says production`(row: Row) throws { try row.check() }
 
@@ -151,12 +152,12 @@ import Testing
       says: "warning[etcd-servers-unknown-endpoint]"),
     Row(
       "a gateway", external("http://127.0.0.1:23790", beside: "gateway start"), exits: 0,
-      says: "is a load balancer in front of etcd"),
+      says: "passed: no findings in 5 files"),
     Row(
       "a gRPC proxy",
       external("http://127.0.0.1:2379", beside: "grpc-proxy start --listen-addr 127.0.0.1:2379"),
       exits: 0,
-      says: "is a load balancer in front of etcd"),
+      says: "passed: no findings in 5 files"),
     Row(
       "no listener", external("http://127.0.0.1:2379"), exits: 1,
       says: "error[etcd-servers-localhost-no-member]"),

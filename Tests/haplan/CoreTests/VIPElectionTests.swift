@@ -76,7 +76,10 @@ import Testing
   ])
   func `the VIP moves`(setup: Setup) throws {
     let result = try setup.check()
-    #expect(result.status == 0 && result.text.contains("1 requirement met"), "\(result.text)")
+    #expect(
+      result.status == 0
+        && result.text.contains("shop: survives the loss of any 1 machine passed:"),
+      "\(result.text)")
   }
 
   @Test(arguments: [

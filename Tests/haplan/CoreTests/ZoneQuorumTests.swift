@@ -47,13 +47,14 @@ import Testing
   @Test(
     arguments: ["aaabb", "aaabc"],
     ["survive: [1 zone]", "survive: [1 node]", "duringMaintenance: {zone: 0}", ""])
-  func `a zone that loses quorum is an error, whatever is required`(
+  func `a zone that loses quorum is an error, unless the cluster requires only other failures`(
     zones: String, requirement: String
   ) throws {
     let checked = try Checked(
       Self.nodes, ("vvvvv" as Members).spec(zones: zones),
       requirement.isEmpty ? "" : "requirements: {\(requirement)}")
-    #expect(zoneFindings(in: checked).map(\.severity) == [.error])
+    let omitsZones = !["", "survive: [1 zone]"].contains(requirement)
+    #expect(zoneFindings(in: checked).map(\.severity) == [omitsZones ? .warning : .error])
   }
 
   /// A member on two power feeds survives the loss of either.

@@ -173,10 +173,10 @@ import Testing
       BalancerDrafts BalancerDrafts+Holders BalancerDrafts+Path BalancerHosts EndpointMatcher HostReport
       KeepalivedAddressesDiffer KeepalivedUnicastPeersIncomplete ServingNames SharedHosts VRRPGroup
       """
-    // These group entries, look for duplicates or rank misspellings.
+    // These group entries, look for duplicates, rank misspellings or read the number in a name.
     let groupings = """
       BackendMatcher ContainmentRules DuplicateHostIdentity MemberPlacement MemberTable SameHostsRule ServerList
-      StrayNames ClusterBuilder+EndpointLists
+      StrayNames EtcdServersIncomplete ClusterBuilder+EndpointLists
       """
 
     let call = /HostName\.(key|label|shortName)\b/

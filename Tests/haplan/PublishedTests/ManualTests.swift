@@ -119,6 +119,20 @@ import Testing
     }
   }
 
+  @Test func `the paths in CONTRIBUTING exist`() throws {
+    let text = try prose(of: Haplan.root.appending(path: "CONTRIBUTING.md")).joined()
+    let tracked = ["Sources", "Tests", "Tools", "bin", "Benchmarks", "schemas", ".ci"].flatMap {
+      top in
+      FileManager.default.subpaths(atPath: Haplan.root.appending(path: top).path)?.map {
+        "/\(top)/\($0)"
+      } ?? []
+    }
+    let paths = text.matches(of: /`(\w[\w.+-]*(?:\/[\w.+-]+)+)`/).map(\.1)
+    #expect(
+      paths.count > 10
+        && paths.filter { path in !tracked.contains { $0.hasSuffix("/\(path)") } } == [])
+  }
+
   @Test func `the manual and the README are short`() throws {
     func text(_ page: String) throws -> String {
       try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
@@ -130,9 +144,9 @@ import Testing
 
   @Test func `the index lists every page`() throws {
     let index = try String(
-      contentsOf: Haplan.root.appending(path: "docs/README.md"), encoding: .utf8)
+      contentsOf: Haplan.root.appending(path: "README.md"), encoding: .utf8)
     let names = Manual.pages.map { URL(filePath: $0).lastPathComponent }
-    #expect(names.filter { $0 != "README.md" && !index.contains("](\($0))") } == [])
+    #expect(names.filter { $0 != "README.md" && !index.contains("](docs/\($0))") } == [])
   }
 
   /// Covers the `haplan …` lines in shell code blocks.

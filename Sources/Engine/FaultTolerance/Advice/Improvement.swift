@@ -16,6 +16,7 @@ package struct Improvement: Sendable {
 
     /// The number of changes that require work.
     package var count: Int { changes.count(where: \.requiresWork) }
+    var newMachineCount: Int { changes.count { if case .add = $0 { true } else { false } } }
     /// Whether the option needs new failure domains.
     package var addsDomains: Bool { changes.contains { $0.target?.isNew ?? false } }
   }

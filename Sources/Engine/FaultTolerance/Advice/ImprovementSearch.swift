@@ -106,7 +106,27 @@ struct ImprovementSearch: Sendable {
 
     let scope = Scope(
       maxAssessments: Self.maxAssessmentsForBest, endpointMachines: endpointMachines)
-    return search(scope, atMost: limit)
+    let best = search(scope, atMost: limit)
+    return best.flatMap { addingFewerMachines(than: $0, in: scope) } ?? best
+  }
+
+  /// Returns an option that first gives every control-plane node an etcd member, if it then needs fewer new machines.
+  private mutating func addingFewerMachines(than best: Improvement.Option, in scope: Scope)
+    -> Improvement.Option?
+  {
+    let completion = [TopologyChange.addStackedMembers(layout.nodesWithoutEtcdMember)]
+    guard best.newMachineCount > 1, !layout.nodesWithoutEtcdMember.isEmpty, layout.gone.isEmpty,
+      let completed = TopologyEditor.result(of: completion, layout)
+    else { return nil }
+
+    var rest = ImprovementSearch(
+      MachineLayout(completed, level: layout.level, usedNames: layout.usedNames), goals, verifier)
+    var scope = scope
+    scope.endpointMachines = rest.endpointMachines
+    guard let option = rest.search(scope, atMost: best.count),
+      option.newMachineCount < best.newMachineCount
+    else { return nil }
+    return verifiedOption(completion + option.changes)
   }
 
   /// Returns an option without new failure domains if `best` needs some. Otherwise returns one with

@@ -36,7 +36,7 @@ struct MachineLayout {
   /// The client-facing load balancers; empty if any of them cannot fail.
   private let clientBalancers: [Int]
   private let backends: [[Int]]
-  private let usedNames: UsedNames?
+  let usedNames: UsedNames?
 
   /// Whether clients depend on a load balancer that can fail. A lone VIP holder does not count,
   /// because a config change extends it to every control-plane node.

@@ -41,9 +41,13 @@ struct TopologyEditor {
   ) -> Cluster? {
     var editor = TopologyEditor(layout)
     editor.keepsAddresses = keepsAddresses
-    // Change machines first, so that endpoint and backend lists include the new ones.
-    for change in changes where change.machine != nil && !editor.applyChange(change) { return nil }
-    for change in changes where change.machine == nil && !editor.applyChange(change) { return nil }
+    // Change machines first, so that endpoint and backend lists include the new ones. A new node may be modeled on
+    // one that gets an etcd member.
+    func isEarly(_ change: TopologyChange) -> Bool {
+      if case .addStackedMembers = change { true } else { change.machine != nil }
+    }
+    for change in changes where isEarly(change) && !editor.applyChange(change) { return nil }
+    for change in changes where !isEarly(change) && !editor.applyChange(change) { return nil }
     return editor.strandsAPIServer ? nil : editor.result
   }
 

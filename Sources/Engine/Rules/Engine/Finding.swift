@@ -26,6 +26,8 @@ package struct Finding: Sendable {
   package let causes: [Span]
   /// The grade that gave the severity; `nil` if the finding is not from a rule's violation.
   var grade: Grade?
+  /// Whether the fault exists only in a release that the input does not state.
+  package var isAboutOtherRelease: Bool { grade?.isAboutOtherRelease == true }
   /// The limits on the severity.
   package var caps: [SeverityCap] = []
   /// Whether the finding would be an error if haplan were sure of it.

@@ -11,6 +11,7 @@ package struct Grade: Hashable, Sendable {
   /// Whether the fault can stop a service, at once or after one failure. Every error can, unless its
   /// grade says otherwise.
   let canStopService: Bool
+  private(set) var isAboutOtherRelease = false
 
   package init(
     _ when: String = "", lab: Severity?, standard: Severity?, prod: Severity?,
@@ -59,6 +60,13 @@ package struct Grade: Hashable, Sendable {
   /// Returns this grade labeled with the case that it applies to.
   package func only(_ when: String) -> Grade {
     Grade(when, lab: lab, standard: standard, prod: prod, canStopService: canStopService)
+  }
+
+  /// Returns this grade labeled with a case that only another release of the program has.
+  package func onlyInOtherRelease(_ when: String) -> Grade {
+    var grade = only(when)
+    grade.isAboutOtherRelease = true
+    return grade
   }
 
   /// Returns the severity in a profile, or `nil` if the finding is not reported there.

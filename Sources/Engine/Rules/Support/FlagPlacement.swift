@@ -52,8 +52,20 @@ struct FlagPlacement {
   /// Returns the flag set that has a flag, or that has another of the flags, or else the replica's list of arguments.
   private func flagSet(for flag: FlagAssignment, of invocation: Invocation) -> Int? {
     let written = ([flag] + flags).first { view.isWritten($0.name, in: invocation) }
-    return written.flatMap { invocation.flag($0.name)?.flagSet }
-      ?? view.argumentList(of: invocation)
+    guard let written, let index = invocation.flag(written.name)?.flagSet else {
+      return view.argumentList(of: invocation)
+    }
+    return written != flag && hasOwnKey(flag, besides: cluster.flagSets[index]) ? nil : index
+  }
+
+  /// Returns whether a flag belongs under a key of its own, and not in the same config's mapping of extra arguments.
+  private func hasOwnKey(_ flag: FlagAssignment, besides set: FlagSet) -> Bool {
+    guard case .mapping = set.style else { return false }
+
+    return sections.map(\.value).contains {
+      $0.component == set.component && $0.format == set.format && $0.hasFields
+        && $0.takes(flag.name)
+    }
   }
 
   /// Returns the changes to the sections that the other changes leave out. The installer would otherwise undo an
@@ -80,7 +92,10 @@ struct FlagPlacement {
       guard isScattered else { return ownSets.contains(index) }
 
       let set = cluster.flagSets[index]
+      // kubespray passes a variable's value as well as an extra argument, and kubeadm may put either last.
+      let isBesideVariable = section.value.keys.isEmpty && hasOwnKey(flag, besides: set)
       return set.component == section.value.component && set.format == section.value.format
+        && !isBesideVariable
     }
   }
 

@@ -38,7 +38,7 @@ struct ChangeSummary {
     let parts = changedParts + placementChanges + endpointChange + backendChanges
     let phrases = renaming + versionChange + parts + settingChanges + stated.compactMap(\.phrase)
     if !phrases.isEmpty { return Self.limited(phrases.uniqued) }
-    if !changedFlags.isEmpty { return Self.limited(changedFlags) }
+    if !(changedFlags + listChange).isEmpty { return Self.limited(changedFlags + listChange) }
 
     // A file with several clusters may have changed only for another one.
     let others = diff.pairs.pairs.compactMap(\.after).filter { $0 !== after }
@@ -112,6 +112,12 @@ struct ChangeSummary {
       let names = Set(flags[0].symmetricDifference(flags[1]).map { "--" + $0[0] }).sorted()
       return names.isEmpty ? nil : "\(Words.few(names, limit: 3)) changed on \(component.program)"
     }
+  }
+
+  private var listChange: [String] {
+    let counts = [before, after].compactMap { $0.apiServers.map(\.servers.members.count).min() }
+    guard counts.count == 2, counts[0] != counts[1] else { return [] }
+    return ["etcd members in --etcd-servers \(counts[0]) → \(counts[1])"]
   }
 
   private var endpointChange: [String] {

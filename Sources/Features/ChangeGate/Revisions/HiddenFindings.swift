@@ -27,7 +27,9 @@ struct HiddenFindings {
       $0.finding.rule == finding.rule && $0.finding.cluster == before.cluster.name
     }
     guard !wasSuppressed else { return false }
-    return hasOtherFigures && (reportsOldWeakness(rule.about) || wasOpenRequirement(finding))
+    let wasWeak =
+      reportsOldWeakness(rule.about) || growsFromOneNode(finding) || wasOpenRequirement(finding)
+    return hasOtherFigures && wasWeak
       || wasSuperseded(rule, finding.severity)
   }
 
@@ -52,6 +54,12 @@ struct HiddenFindings {
     let keepsElection =
       after.cluster.longestElectionTimeout ?? 0 <= before.cluster.longestElectionTimeout ?? 0
     return keepsDeadlines && keepsElection
+  }
+
+  /// Returns whether a warning is about the clients' path to a cluster that had one node, and so no redundant path.
+  private func growsFromOneNode(_ finding: Finding) -> Bool {
+    before.cluster.controlPlaneNodes.count == 1 && after.cluster.controlPlaneNodes.count > 1
+      && finding.severity < .error && finding.category == .loadBalancer
   }
 
   /// Returns whether a requirement went from unproven to unmet, or the other way, so that the base did not

@@ -16,6 +16,9 @@ struct RecordedFigures {
   /// The parts, which tables before layout 22 lack.
   private(set) var parts: ClusterParts?
 
+  /// The endpoint, if the cluster's name does not identify it. Tables before layout 23 lack it.
+  private(set) var endpoint: String?
+
   /// Parses the lines after the first, which only names the cluster.
   init(_ lines: [String]) {
     for line in lines.dropFirst() where !line.hasPrefix(TableFacts.printed) { parse(line) }
@@ -42,6 +45,7 @@ struct RecordedFigures {
 
     switch first + " " {
     case TableFacts.parts: parts = Self.parts(in: line.dropFirst(TableFacts.parts.count))
+    case TableFacts.endpoint: endpoint = last
     case TableFacts.unknown: add(.missingFacts, line.dropFirst(TableFacts.unknown.count))
     // requirement control-plane/zone=1 met
     case TableFacts.requirement: add(.requirements, middle, last)

@@ -31,7 +31,7 @@ package enum TableCheck {
     var news: [String] = []
     let isDetailed = hasDetails(text)
     for table in tables {
-      guard let cluster = owners[table.facts.title] else { continue }
+      guard let cluster = owners[table.facts] else { continue }
       let current = TableFacts(cluster)
       let title = current.title
 
@@ -63,15 +63,17 @@ package enum TableCheck {
     let facts = writtenTables(in: text).map(\.facts)
     let owners = TableOwners(of: facts, among: report.clusters)
     guard TableFileKind(of: text) == .document else {
-      return facts.filter { owners[$0.title] == nil }.map { ($0.title, nil) }
+      return facts.filter { owners[$0] == nil }.map { ($0.fullTitle, nil) }
     }
 
     let tables = WrittenTable.all(in: text)
     let overview = tables.first.flatMap { WrittenOverview(in: text, above: $0) }
-    return tables.filter { owners[$0.facts.title] == nil }.map { table in
-      let title = table.facts.title
+    return tables.filter { owners[$0.facts] == nil }.map { table in
+      let title = table.facts.fullTitle
       if table.isDamaged { return (title, "its table") }
-      guard let row = overview?.line(ofTable: title) else { return (title, table.location) }
+      guard let row = overview?.line(ofTable: table.facts.title) else {
+        return (title, table.location)
+      }
       return (title, "\(table.location) and line \(row)")
     }
   }

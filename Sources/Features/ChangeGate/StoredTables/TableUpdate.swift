@@ -52,7 +52,7 @@ package struct TableUpdate {
     }
 
     for table in tables {
-      guard let cluster = owners[table.facts.title] else { continue }
+      guard let cluster = owners[table.facts] else { continue }
       replace(
         table.place, with: block(of: cluster, like: table), like: table,
         change: "updated the table of \(TableFacts.title(cluster))")

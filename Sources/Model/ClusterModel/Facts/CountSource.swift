@@ -42,6 +42,18 @@ public struct CountSource: Sendable, Hashable {
     if case .inventoryGroups(let names) = subject { names } else { nil }
   }
 
+  /// The source for a parenthesis after the count: "cp_count, variables.tf:48, a variable's default".
+  public var shortText: String {
+    let name: String? =
+      switch subject {
+      case .inventoryGroups(let names): names.joined(separator: " + ")
+      case .inventoryVariable(let name), .terraformValue(let name): name
+      default: nil
+      }
+    return ([name, "\(path):\(line)"].compactMap(\.self) + caveats.map(\.rawValue)).joined(
+      separator: ", ")
+  }
+
   /// The source as one phrase: "group masters, hosts.ini:4 (an example file)".
   public var text: String {
     let construct: String? =

@@ -18,6 +18,9 @@ public struct KnownError: Hashable, Sendable {
   /// Whether the server itself says that it cannot serve. Other errors may be old, or the client's fault.
   public var provesOutage = false
 
+  /// Whether a healthy component logs the message too.
+  public var isNormal = false
+
   /// The signs that an error is about another server: kubectl's default without a kubeconfig, the
   /// metrics add-on, a webhook, a kubelet or a registry.
   private static let otherServers = [
@@ -125,6 +128,10 @@ public struct KnownError: Hashable, Sendable {
         + "its --leader-elect-renew-deadline",
       step: .compareRenewDeadline("--leader-elect-renew-deadline")),
     KnownError(
+      messages: ["error retrieving resource lock", "Error retrieving lease lock"],
+      meaning: "a component cannot read its lease, because its API server or etcd is down or slow",
+      step: .askMachines),
+    KnownError(
       messages: [
         "TLS handshake timeout", "the server: EOF", "the server: unexpected EOF", "\": EOF",
       ],
@@ -134,5 +141,9 @@ public struct KnownError: Hashable, Sendable {
       messages: ["Error: context deadline exceeded"],
       meaning: "an etcd member is down, has no quorum, or rejects the client certificate",
       step: .askMembers),
+    KnownError(
+      messages: ["attempting to acquire leader lease", "Attempting to acquire leader lease"],
+      meaning: "this instance is a standby, which is normal while another one holds the lease",
+      step: .other("to see the leader, run `kubectl get leases -n kube-system`"), isNormal: true),
   ]
 }

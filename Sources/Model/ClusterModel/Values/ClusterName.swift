@@ -11,6 +11,15 @@ public struct ClusterName: Sendable, Hashable {
 
   public init(_ own: String) { self.own = own }
 
+  /// Whether the name is an installer's default or a common file name, which other clusters may have too.
+  public var isGeneric: Bool {
+    path == nil
+      && [
+        "kubernetes", "cluster.local", "cluster", "default", "kubeadm", "kubeadm-config", "config",
+        "inventory", "hosts", "stdin",
+      ].contains(own)
+  }
+
   /// The name to show, such as `prod`, `prod (eu/cluster.yaml)` or `prod (all.yaml) #2`.
   public var text: String {
     own + (path.map { " (\($0))" } ?? "") + (number == 1 ? "" : " #\(number)")

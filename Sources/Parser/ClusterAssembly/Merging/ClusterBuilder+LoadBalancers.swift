@@ -125,8 +125,9 @@ extension ClusterBuilder {
   private mutating func sharingHolders(_ balancers: [LoadBalancer]) -> [LoadBalancer] {
     guard let (found, added) = assumedCopies else { return balancers }
     let holders = balancers.filter { balancer in
-      balancer.node == found && balancer.listedBackends.isEmpty && balancer.placement == nil
-        && (balancer.kind == .kubeVIP || balancer.format == .talos) && balancer.vip != nil
+      balancer.node == found && balancer.listedBackends.isEmpty
+        && (balancer.kind == .kubeVIP && balancer.placement == nil || balancer.format == .talos)
+        && balancer.vip != nil
         && balancer.kubeVIP?.isSinglePod != true
         && !balancers.contains { $0.node != found && $0.vip?.value == balancer.vip?.value }
     }

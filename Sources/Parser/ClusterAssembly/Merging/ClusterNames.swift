@@ -34,11 +34,14 @@ enum ClusterNames {
     if let stated { return stated }
     if !isFormer, let directory = ownDirectory(of: candidate) { return directory }
 
+    // The file of a cluster that consists of Talos patches is that of its first node.
     let isGeneric =
-      PathClassifier.isMachineCollection(candidate.name)
+      documents[0].part.format == .talos && documents[0].part.isWhole
+      || PathClassifier.isMachineCollection(candidate.name)
       || documents[0].part.format == .terraform && PathClassifier.isLayoutDirectory(candidate.name)
     guard isGeneric, !isFormer else { return candidate.name }
-    return PathClassifier.environmentDirectory(ofFile: candidate.path) ?? candidate.name
+    return PathClassifier.environmentDirectory(ofFile: candidate.path)
+      ?? (documents[0].part.format == .talos ? "talos" : candidate.name)
   }
 
   /// Returns the subdirectory with all of a cluster's files, if it stands for the cluster rather than for a

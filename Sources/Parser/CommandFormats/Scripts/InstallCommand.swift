@@ -60,7 +60,7 @@ struct InstallCommand {
     case "talosctl":
       let file = values("--file", "-f").first?.value ?? ""
       let nodes = values("--nodes", "-n")
-      if file.hasSubstring("control") || RoleWords.mentions(RoleWords.controlPlane, in: file) {
+      if appliesControlPlaneConfig {
         add(nodes, runsControlPlane: true)
       }
       if file.hasSubstring("worker") { add(nodes, runsControlPlane: false) }
@@ -110,7 +110,9 @@ struct InstallCommand {
       command.add(to: &list)
     }
     guard let first = list.entries.first(where: \.isControlPlane) else {
-      return commands.firstResult(\.marker)
+      var marker = commands.firstResult(\.marker)
+      marker?.apply(patches(of: commands, in: input))
+      return marker
     }
     let facts = FactReader(input, isRunnable: false)
     var part = ClusterFragment(format: .commandLine, anchor: first.place, isWhole: true)
@@ -123,7 +125,53 @@ struct InstallCommand {
     part.stated.management = Management(
       commands.firstResult { tools[$0.program] } ?? .other, evidence: .config)
     if commands.allSatisfy({ $0.program == "k3d" }) { part.stated.installer = .k3d }
+    part.apply(patches(of: commands, in: input))
     facts.moveMarksAndMissingFacts(to: &part)
     return part
+  }
+
+  /// Returns the patches that `talosctl gen config` gives every control-plane node, and then those that all of its
+  /// `apply-config` commands have.
+  private static func patches(of commands: [InstallCommand], in input: FormatInput) -> [TalosPatch]
+  {
+    let applications = commands.filter(\.appliesControlPlaneConfig).map(\.patchArguments)
+    let common = (applications.first ?? []).filter { patch in
+      applications.allSatisfy { $0.contains { $0.string == patch.string } }
+    }
+    let generated = commands.first { $0.marker != nil }?.patchArguments ?? []
+
+    return (generated + common).compactMap { text in
+      guard text.string.hasPrefix("@") else {
+        return TalosPatch(input.file, text: text, isWritable: false)
+      }
+
+      // A script in a subdirectory often starts with `cd ..`.
+      let paths = ["", "../"].map {
+        PathName.normalized(input.directory + $0 + text.string.dropFirst())
+      }
+      guard let file = paths.firstResult(input.companion),
+        TalosDirectory(around: file, input)?.hasControlPlane != true
+      else { return nil }
+      return TalosPatch(file)
+    }.filter(\.matters)
+  }
+
+  private var patchArguments: [MappedText] {
+    let options = ["--config-patch", "--config-patch-control-plane", "-p"]
+    return words.indices.compactMap { index in
+      let text = words[index].text
+      if options.contains(text.string), words.indices.contains(index + 1) {
+        return words[index + 1].text
+      }
+      return options.first { text.string.hasPrefix($0 + "=") }.map {
+        text.slice($0.utf8.count + 1..<text.count)
+      }
+    }
+  }
+
+  private var appliesControlPlaneConfig: Bool {
+    let file = values("--file", "-f").first?.value ?? ""
+    return program == "talosctl"
+      && (file.hasSubstring("control") || RoleWords.mentions(RoleWords.controlPlane, in: file))
   }
 }

@@ -69,10 +69,13 @@ package enum UnsupportedConfig {
     let mayBePatch =
       ["machine", "cluster"].contains(where: input.outline.has(key:)) && !input.hasObjects
       || input.contains(oneOf: "path: /machine/", "path: /cluster/")
-      || input.outline.contains { LooseTalosPatch.kinds.contains($0.kind) }
-    guard mayBePatch, input.documents.documents.map(\.root).contains(where: LooseTalosPatch.matters)
+      || input.outline.contains { TalosPatch.kinds.contains($0.kind) }
+    guard mayBePatch,
+      input.documents.documents.map(\.root).contains(where: {
+        TalosPatch.matters($0) && $0["machine"]?["type"] == nil
+      })
     else { return nil }
     return
-      "is a Talos patch that haplan does not apply; check the output of `talosctl machineconfig patch`"
+      "is a Talos patch for no known node; check the output of `talosctl machineconfig patch`"
   }
 }

@@ -79,7 +79,8 @@ enum PastedEvidence {
 extension SourceFile {
   /// Returns the known error that is closest to the cause. kubectl's errors before the offset of
   /// `lastAnswer` are over, because the API has answered since.
-  package func knownError(lastAnswer: Int = 0) -> Located<KnownError>? {
+  package func knownError(lastAnswer: Int = 0, includesNormal: Bool = false) -> Located<KnownError>?
+  {
     let found = lines.suffix(PastedEvidence.maxErrorLines).compactMap {
       line -> Located<KnownError>? in
       let text = located(line)
@@ -89,7 +90,9 @@ extension SourceFile {
       guard !isOver, !text.value.hasSubstring("grep ") else { return nil }
       return KnownError.first(in: text.value).map { Located($0, text.span) }
     }
-    return KnownError.all.firstResult { error in found.last { $0.value == error } }
+    return KnownError.all.filter { includesNormal || !$0.isNormal }.firstResult { error in
+      found.last { $0.value == error }
+    }
   }
 
   /// The last line that reads like an error message, unless other lines show that the text is YAML.

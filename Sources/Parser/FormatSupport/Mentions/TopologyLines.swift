@@ -39,6 +39,7 @@ package struct TopologyLines {
     return names.map(TopologyName.init).first(where: \.isMachine)?.role
   }
 
+  /// The stakes of all lines.
   package var allStakes: [TopologyStake] { (1...text.lineCount).compactMap(stake) }
 
   /// Returns the lines that contain a text.
@@ -55,6 +56,7 @@ package struct TopologyLines {
     return Array(following.prefix { text.isLine($0, below: header) })
   }
 
+  /// Returns what a line gives the control plane, if anything.
   package func stake(at line: Int) -> TopologyStake? {
     guard line <= text.lineCount else { return nil }
 
@@ -122,14 +124,17 @@ package struct TopologyLines {
       return TopologyStake(kind: role, form: form, amount: number)
     }
 
+    let expression = TopologyStake(kind: role, form: .expression(key: path, text: statement.value))
+    if key.isOnlyRole || key.isList, statement.value.contains(#/^[\w.]+\s[-+*]\s\d/#) {
+      return expression
+    }
+
     let items = statement.items
     let isList = key.isList || key.text == "for_each" || statement.addresses.count > 1
     if isList, items.count > (role == .loadBalancers ? 1 : 0) {
       return TopologyStake(kind: role, form: form, amount: items.count, names: items)
     }
-    if key.isCount {
-      return TopologyStake(kind: role, form: .expression(key: path, text: statement.value))
-    }
+    if key.isCount { return expression }
 
     let isOneMachine = key.namesTopology && role != .loadBalancers && !statement.addresses.isEmpty
     return isOneMachine ? TopologyStake(kind: role, form: form, names: statement.addresses) : nil

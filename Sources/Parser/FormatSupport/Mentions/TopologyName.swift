@@ -17,7 +17,8 @@ struct TopologyName {
   ]
   /// The pairs of words that have one meaning.
   private static let compounds: Set = [
-    "controlplane", "controlplanes", "virtualip", "floatingip", "virtualipaddress", "loadbalancer",
+    "controlplane", "controlplanes", "controlnode", "controlnodes", "virtualip", "floatingip",
+    "virtualipaddress", "loadbalancer",
     "loadbalancers",
   ]
 

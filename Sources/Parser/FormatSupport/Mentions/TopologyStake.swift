@@ -1,5 +1,6 @@
 /// Something that a line gives a control plane, and that a change to the line can take away.
 package struct TopologyStake: Sendable {
+  /// What is at stake.
   package enum Kind: Hashable, Sendable {
     case nodes, members, loadBalancers, backends
     /// The failure domains of one type.

@@ -2,6 +2,9 @@ internal import Syntax
 
 /// Parses objects that are concatenated without `---`, as `cat manifests/*.yaml` prints them.
 enum ConcatenatedDocuments {
+  /// With more separators missing, only the first document of each kind is checked.
+  private static let maxMissingSeparators = 100
+
   /// Returns the separated documents, or `nil` if no separator is missing.
   /// - Parameter isPrinted: Whether this is command output, in which that is not a mistake.
   static func parse(_ file: SourceFile, isPrinted: Bool) -> ParsedDocuments? {
@@ -27,11 +30,20 @@ enum ConcatenatedDocuments {
     guard let first = missing.first, missing.count < SyntaxLimits.documents else { return nil }
     let ends = starts.dropFirst() + [file.bytes.count]
     let parsed = zip(starts, ends).map { YAMLParser.parse(file, range: $0..<$1) }
+    let documents = parsed.flatMap(\.documents)
+    let problems = parsed.flatMap(\.problems)
+    if isPrinted { return ParsedDocuments(documents: documents, problems: problems) }
+
+    let isOverLimit = missing.count > maxMissingSeparators
+    let rest =
+      isOverLimit
+      ? " and \(missing.count - 1) more; haplan's limit is \(maxMissingSeparators), so it skipped most of them"
+      : ""
     let problem = InputProblem(
-      "missing `---` separator above this document", first,
+      "missing `---` separator above this document\(rest)", first,
       related: missing.dropFirst().prefix(8).map { .init("also missing above this document", $0) })
     return ParsedDocuments(
-      documents: parsed.flatMap(\.documents),
-      problems: parsed.flatMap(\.problems) + (isPrinted ? [] : [problem]))
+      documents: isOverLimit ? documents.uniqued { $0.root["kind"]?.text } : documents,
+      problems: problems + [problem])
   }
 }

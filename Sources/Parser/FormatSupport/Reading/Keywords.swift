@@ -45,6 +45,11 @@ package struct Keywords {
     guard similar != nil || isExhaustive && !ValueConstraint.containsPlaceholder(text) else {
       return nil
     }
+    // No release adds a keyword such as `}` or `-`.
+    guard text.contains(where: \.isLetter) else {
+      return InputProblem(
+        "\(program) does not recognize `\(text.prefix(60))` here\(consequence)", word.span)
+    }
     return .unfamiliar(
       "\(program.trimmingPrefix("the ")) setting `\(text.prefix(60))`", meant: similar,
       at: word.span)

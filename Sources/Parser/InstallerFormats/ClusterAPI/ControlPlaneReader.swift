@@ -152,16 +152,12 @@ struct ControlPlaneReader {
   private func readTalos(_ spec: DataNode?, into part: inout ClusterFragment) {
     setStacked(at: place, &part)
     let config = spec?["controlPlaneConfig"]?["controlplane"]
-    var patches = TalosPatches(facts: facts)
-    patches.read(operations: config?["configPatches"])
-    patches.read(config?["strategicPatches"], "strategicPatches", into: &part)
-    if patches.settings.hasKubePrism == true {
-      part.stated.kubeletPath = Located(.everyServer, place)
+    let operations = config?["configPatches"].map {
+      TalosPatch(facts.file, text: MappedText($0.flowText.utf8, from: $0.span))
     }
-    guard let vip = patches.settings.vip else { return }
-    var holders = TalosEndpoint.virtualAddress(vip, node: nil)
-    holders.placement = .controlPlane(at: vip.span)
-    part.balancers.append(holders)
+    part.apply(
+      [operations].compactMap(\.self)
+        + facts.talosPatches(config?["strategicPatches"], "strategicPatches"))
   }
 
   private func readK3s(_ spec: DataNode?, into part: inout ClusterFragment) {

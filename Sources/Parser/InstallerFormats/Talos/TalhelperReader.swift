@@ -6,24 +6,10 @@ internal import Syntax
 struct TalhelperReader {
   let facts: FactReader
 
-  /// The effect of one list of patches.
-  private struct Layer {
-    var flagSets: [FlagSet] = []
-    var settings = TalosSettings()
-  }
-
   /// One machine of a `nodes` entry.
   private struct Machine {
     let host: Located<String>?
     let address: Located<String>?
-  }
-
-  /// One control-plane entry of `nodes`, with its own patches.
-  private struct Entry {
-    let names: [String]
-    let own: Layer
-    let inherits: Bool
-    let settings: TalosSettings
   }
 
   /// talhelper applies the group's patches, then the node's, then the top-level ones. `overridePatches`
@@ -41,14 +27,17 @@ struct TalhelperReader {
     guard let items = facts.items(document["nodes"], "nodes") else { return part }
     let isRecent = TalosDeniedArguments.isRecent(talosVersion?.value ?? "")
     part.addFlagSections(of: .talhelper(hasDocuments: isRecent), in: document.span)
-    func layer(_ list: DataNode?, _ name: String) -> Layer {
-      self.layer(list, name, isRecent: isRecent, &part)
+    func layer(_ list: DataNode?, _ name: String) -> [TalosPatch] {
+      let patches = facts.talosPatches(list, name, isRecent: isRecent)
+      part.account(for: patches, evaluation: rendering)
+      return patches
     }
     let shared = facts.mapping(document["controlPlane"], "controlPlane")
     let global = layer(document["patches"], "patches")
     let ofWorkers = layer(document["worker"]?["patches"], "worker.patches")
     let group = layer(shared?["patches"], "controlPlane.patches")
-    var (entries, workers): ([Entry], [(span: Span, settings: TalosSettings)]) = ([], [])
+    var entries: [(node: NodeFact, config: TalosConfig)] = []
+    var workers: [(span: Span, settings: TalosSettings)] = []
     var isComplete = true
     for (index, item) in items.enumerated() {
       guard let node = facts.mapping(item, "nodes[\(index)]"),
@@ -61,28 +50,31 @@ struct TalhelperReader {
       let inherits = node["overridePatches"]?.bool() != true
       var base = isRecent ? TalosSettings.generated : TalosSettings()
       base.domains = HostEntry.domains(Self.nodeOrGroupValue("nodeLabels", node, shared))
-      let roleLayer = isPlane ? group : ofWorkers
-      let layers = inherits ? [roleLayer, own, global] : [own, global]
-      let settings = layers.reduce(base) { $0.overridden(by: $1.settings) }
+      let inherited = inherits ? isPlane ? group : ofWorkers : []
+      if isPlane { base.vip = vip(of: node, shared) }
+      let config = TalosConfig(base, applying: inherited + own + global)
       if isPlane {
-        let names = machines(of: node, index).map { add($0, node, shared, settings, to: &part) }
-        entries.append(Entry(names: names, own: own, inherits: inherits, settings: settings))
+        for machine in machines(of: node, index) {
+          entries.append(
+            (self.node(machine, at: node.span, after: entries.map(\.node), in: &part), config))
+        }
       } else {
         workers += repeatElement(
-          (span: node.span, settings: settings), count: max(1, replicaAddresses(of: node).count))
+          (span: node.span, settings: config.settings),
+          count: max(1, replicaAddresses(of: node).count))
         if let name = node.located("hostname") { part.stated.workerNames.insert(name.value) }
       }
     }
-    let access = Set(entries.map(\.settings.healthAccess))
+    let access = Set(entries.map(\.config.settings.healthAccess))
     TalosCluster.setStacked(
       at: anchor, access: access.count > 1 ? .unknown : access.first ?? .closed, &part)
-    part.flagSets += flagSets(of: entries, group: group, global: global)
+    part.add(entries)
     if isComplete { part.nodesStatedAt = anchor }
     if isComplete, let first = workers.first {
       part.stated.workers = Located(workers.count, first.span)
     }
     let isUsual = hasKubePrism(document)
-    let kubelets = workers.isEmpty ? entries.map(\.settings) : workers.map(\.settings)
+    let kubelets = workers.isEmpty ? entries.map(\.config.settings) : workers.map(\.settings)
     if kubelets.allSatisfy({ $0.hasKubePrism ?? isUsual }) {
       part.stated.kubeletPath = Located(.everyServer, anchor)
     }
@@ -104,41 +96,13 @@ struct TalhelperReader {
   /// The length of a DNS name with a port, which is the longest value that haplan reads.
   private static let maxVariableBytes = 260
 
-  private func layer(
-    _ list: DataNode?, _ name: String, isRecent: Bool, _ part: inout ClusterFragment
-  ) -> Layer {
-    var scratch = ClusterFragment(format: .talos, anchor: part.anchor, isWhole: false)
-    var patches = TalosPatches(facts: facts, isRecent: isRecent)
-    patches.read(list, name, into: &scratch)
-    part.missingFacts += scratch.missingFacts
-    part.stated.patchedFlags += scratch.flagSets
-    for file in scratch.includedFiles where !part.includedFiles.contains(file) {
-      part.includedFiles.append(file)
+  /// The command that checks the machine configs as talhelper generates them.
+  private var rendering: MissingFact.Evaluation {
+    let command = "talhelper genconfig && haplan check --merge clusterconfig/*.yaml"
+    guard let directory = PathName.directory(of: facts.file.path), directory != "." else {
+      return .command(command)
     }
-    return Layer(flagSets: scratch.flagSets, settings: patches.settings)
-  }
-
-  /// Returns the flags of all patches. A machine's own flags take precedence over shared ones in the
-  /// model, so those that a top-level patch overrides are dropped here.
-  private func flagSets(of entries: [Entry], group: Layer, global: Layer) -> [FlagSet] {
-    func surviving(_ set: FlagSet) -> FlagSet? {
-      let flags = set.flags.filter { flag in
-        !global.flagSets.contains { $0.component == set.component && $0.flag(flag.name) != nil }
-      }
-      guard flags.count < set.flags.count else { return set }
-      return flags.isEmpty
-        ? nil
-        : FlagSet(
-          component: set.component, flags: flags, style: set.style, anchor: set.anchor,
-          format: set.format, arePassedAsFlags: set.arePassedAsFlags)
-    }
-    let isShared = entries.allSatisfy(\.inherits)
-    return (isShared ? group.flagSets : []) + global.flagSets
-      + entries.flatMap { entry -> [FlagSet] in
-        let inherited = entry.inherits && !isShared ? group.flagSets : []
-        let sets = (inherited + entry.own.flagSets).compactMap(surviving)
-        return entry.names.flatMap { name in sets.map { $0.on(machine: name) } }
-      }
+    return .command("cd \(ShellWord.quoted(directory)) && \(command)")
   }
 
   /// Returns a node's own value for a key, or else its group's. talhelper does not merge the two.
@@ -206,33 +170,30 @@ struct TalhelperReader {
     }
   }
 
-  /// Adds a control-plane node and returns its name, which is numbered if the file gives none.
-  private func add(
-    _ machine: Machine, _ node: DataNode, _ shared: DataNode?, _ settings: TalosSettings,
-    to part: inout ClusterFragment
-  ) -> String {
+  /// Returns a control-plane node, whose name is numbered if the file gives none, and records its entry.
+  private func node(
+    _ machine: Machine, at span: Span, after others: [NodeFact], in part: inout ClusterFragment
+  ) -> NodeFact {
     // A repeated address is a mistake in the file, and still a separate machine.
     let unique = machine.address.flatMap { text in
-      part.nodes.contains { $0.name == text.value } ? nil : text
+      others.contains { $0.name == text.value } ? nil : text
     }
-    let name = machine.host ?? unique ?? Located("node-\(part.nodes.count + 1)", node.span)
+    let name = machine.host ?? unique ?? Located("node-\(others.count + 1)", span)
     var fact = NodeFact(name: name.value, span: name.span)
     fact.hasPlaceholderName = machine.host == nil && machine.address == nil
     fact.address = machine.address
-    fact.domains = settings.domains
-    for component in settings.disabled { fact.components.remove(component) }
-    part.nodes.append(fact)
+
     var own = HostFact(list: "nodes", span: name.span)
     own.name = machine.host
     own.addresses = [fact.address].compactMap(\.self)
     part.stated.hosts.append(own)
+    return fact
+  }
+
+  private func vip(of node: DataNode, _ shared: DataNode?) -> Located<String>? {
     let interfaces = Self.nodeOrGroupValue("networkInterfaces", node, shared)
-    let vips = (facts.items(interfaces, "networkInterfaces") ?? []).enumerated().compactMap {
+    return (facts.items(interfaces, "networkInterfaces") ?? []).enumerated().compactMap {
       facts.fact($1["vip"]?["ip"], "networkInterfaces[\($0)].vip.ip") ?? TalosSettings.vip(of: $1)
-    }
-    for vip in vips.isEmpty ? [settings.vip].compactMap(\.self) : vips {
-      part.balancers.append(TalosEndpoint.virtualAddress(vip, node: name))
-    }
-    return name.value
+    }.first
   }
 }

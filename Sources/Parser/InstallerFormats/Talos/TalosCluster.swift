@@ -58,6 +58,13 @@ enum TalosEndpoint {
     return text.value.hasPrefix("https://") ? endpoint.withDefaultPort(443) : endpoint
   }
 
+  /// Returns a VIP that every control-plane node can hold.
+  static func sharedVirtualAddress(_ address: Located<String>) -> LoadBalancerFact {
+    var holders = virtualAddress(address, node: nil)
+    holders.placement = .controlPlane(at: address.span)
+    return holders
+  }
+
   static func virtualAddress(
     _ address: Located<String>, node: Located<String>?
   ) -> LoadBalancerFact {

@@ -7,7 +7,8 @@ package enum TalosFormat: Format {
   package static let signature: Signature = .any(
     .all(.key("machine"), .any(.key("cluster", "version"), "controlplane")),
     .all(.key("clusterName"), .key("endpoint"), .key("nodes")), .all(.key("cluster"), "extraArgs"),
-    "HostnameConfig", .key("clusterEndpoint"), .words(TalosDocument.componentKinds))
+    .all(.key("machine"), .any("hostname", "addresses")), "HostnameConfig", "LinkConfig",
+    .key("clusterEndpoint"), .words(TalosDocument.componentKinds))
 
   package static func detect(_ input: FormatInput) -> Detection {
     let hasOurKeys = input.outline.contains { document in
@@ -21,7 +22,19 @@ package enum TalosFormat: Format {
     let isNamedPatch =
       input.isNamed && TalosDocument.componentKinds.contains { input.outline.has(kind: $0) }
     return isOurs || isNamedPatch || TopfReader.isConfig(input) || isControlPlaneTemplate(input)
+      || isNodePatch(input)
       ? .certain : .none
+  }
+
+  /// Returns whether a scanned file is a patch with a host name or a static address.
+  private static func isNodePatch(_ input: FormatInput) -> Bool {
+    let mayBePatch = input.outline.contains {
+      $0.has("machine") || $0.apiVersion == TalosDocument.version
+    }
+    guard mayBePatch, !input.isNamed, input.isFile, input.isData,
+      !TemplateScan.isName(input.file.name), let file = TalosFile(input.file)
+    else { return false }
+    return !file.patch.isOpaque && (file.hostname ?? file.address) != nil
   }
 
   /// Returns whether a scanned file has more of Talos than keys such as `version` and `machine`, which other
@@ -62,16 +75,36 @@ package enum TalosFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    var result = readDocuments(of: input)
-    if result.isRecognized, result.parts.isEmpty, !LooseTalosPatch(input.file).isForWorkers {
-      result.skipCause = .partialConfig
-    }
     // A config that is passed by name is the one that the user means to check.
-    if let first = result.parts.indices.first, !input.isNamed,
-      !result.parts[first].isWhole
-    {
-      result.parts[first].missingFacts += NearbyTalosPatches(beside: input).missingFacts
+    let file = TemplateScan.isName(input.file.name) ? nil : TalosFile(input.file)
+    let directory =
+      input.isNamed || !input.isFile || file?.isForWorkers != false
+      ? nil : TalosDirectory(around: input.file, input)
+    let patches = file.flatMap { directory?.patches(for: $0) } ?? []
+
+    var result: ReadResult
+    if let directory, let main = directory.mainFile {
+      let first = input.documents.documents.first?.root.span
+      result = ReadResult(input, detect: .certain) { document, facts in
+        main == input.file.id && document.span == first ? [directory.cluster(facts)] : []
+      }
+    } else if let directory, directory.hasControlPlane, file?.isConfig == false {
+      result = ReadResult(input, detect: .certain) { _, _ in [] }
+    } else {
+      result = readDocuments(of: input, patches: patches)
+      if result.isRecognized, result.parts.isEmpty,
+        (file ?? TalosFile(input.file))?.isForWorkers != true
+      {
+        result.skipCause = .partialConfig
+      }
     }
+
+    if let directory, let first = result.parts.indices.first {
+      input.note(companions: directory.fileIDs)
+      result.parts[first].missingFacts += directory.missingFacts
+      result.problems += directory.syntaxErrors
+    }
+
     // The setting may be in a patch, so its value is left unknown.
     for index in result.parts.indices where input.contains(oneOf: "localAPIServerPort", "apiPort:")
     {
@@ -82,7 +115,7 @@ package enum TalosFormat: Format {
     return result
   }
 
-  private static func readDocuments(of input: FormatInput) -> ReadResult {
+  private static func readDocuments(of input: FormatInput, patches: [TalosPatch]) -> ReadResult {
     let roots = input.documents.documents.map(\.root)
     let additional = TalosDocument.additionalDocumentsByMachine(in: roots)
     let isPatch = input.isNamed && !roots.contains(where: TalosDocument.startsMachineConfig)
@@ -112,7 +145,7 @@ package enum TalosFormat: Format {
             ? facts.skipDocument("this is a machine config patch") : nil
         }
         return TalosMachineReader.read(
-          document, besides: additional[document.span] ?? [], facts: facts
+          document, besides: additional[document.span] ?? [], patches: patches, facts: facts
         ).map { [$0] }
           ?? facts.skipDocument("this machine config is for a worker node or is incomplete")
       }

@@ -12,7 +12,9 @@ package struct TalosSettings {
   /// The failure domains in the node's labels.
   var domains: [FailureDomain] = []
   /// The shared VIP of the control-plane nodes.
-  private(set) var vip: Located<String>?
+  var vip: Located<String>?
+  private(set) var endpoint: DataNode?
+  private(set) var clusterName: Located<String>?
   private var isEnabled: [Component: Bool] = [:]
   private var hasAPIServerDocument = false
   /// The access that a KubeAuthenticationConfig grants.
@@ -42,6 +44,10 @@ package struct TalosSettings {
 
   /// Applies one document of a machine config or of a strategic merge patch.
   mutating func apply(_ root: DataNode) {
+    let cluster = root["kind"]?.text == "KubeClusterConfig" ? root : root["cluster"]
+    endpoint = cluster?["controlPlane"]?["endpoint"] ?? cluster?["endpoint"] ?? endpoint
+    clusterName = cluster?.known("clusterName") ?? clusterName
+
     guard let kind = root["kind"]?.text, !kind.isEmpty else {
       // Only the main (v1alpha1) document has no `kind`.
       return applyMachineSection(root["machine"])
@@ -95,31 +101,12 @@ package struct TalosSettings {
     ([interface] + (interface["vlans"]?.children ?? [])).firstResult { $0["vip"]?.known("ip") }
   }
 
-  /// Applies one operation of a JSON patch (RFC 6902).
-  mutating func apply(operation: DataNode) {
-    switch operation["path"]?.text {
-    case "/machine/features/kubePrism/enabled": hasKubePrism = operation["value"]?.bool() ?? false
-    case "/machine/features/kubePrism":
-      hasKubePrism = operation["value"]?["enabled"]?.bool() ?? false
-    case let path? where path.hasPrefix("/machine/network"):
-      // The value is the network, its interfaces, one interface, or a `vip`.
-      guard let value = operation["value"] else { return }
-      let interfaces = [value] + (value["interfaces"] ?? value).children
-      vip = interfaces.firstResult(Self.vip) ?? (path.hasSuffix("/vip") ? value.known("ip") : vip)
-    default: break
-    }
-  }
-
-  /// Returns these settings, overridden by every setting that `later` states.
-  func overridden(by later: TalosSettings) -> TalosSettings {
-    var result = self
-    result.hasKubePrism = later.hasKubePrism ?? hasKubePrism
-    result.vip = later.vip ?? vip
-    result.overrideDomains(with: later.domains)
-    result.isEnabled.merge(later.isEnabled) { $1 }
-    result.hasAPIServerDocument = hasAPIServerDocument || later.hasAPIServerDocument
-    result.explicitHealthAccess = later.explicitHealthAccess ?? explicitHealthAccess
-    return result
+  /// Discards the settings that a patch replaces, and applies its documents.
+  mutating func apply(_ patch: TalosPatch) {
+    if patch.replaces(["machine", "network", "interfaces", "vip", "ip"]) { vip = nil }
+    if patch.replaces(["machine", "features", "kubePrism", "enabled"]) { hasKubePrism = false }
+    if patch.replaces(["machine", "nodeLabels"]) { domains = [] }
+    for root in patch.documents { apply(root) }
   }
 
   /// Adds failure domains, each replacing any earlier one with the same `level`, such as "zone".
@@ -139,5 +126,12 @@ package struct TalosSettings {
     let paths = (anonymous["conditions"]?.children ?? []).compactMap { $0["path"]?.text }
     let allowsAllHealthPaths = paths.isEmpty || healthPaths.isSubset(of: paths)
     return allowsAllHealthPaths ? .open : .unknown
+  }
+}
+
+extension TalosSettings {
+  init(_ documents: [DataNode]) {
+    self.init()
+    for root in documents { apply(root) }
   }
 }

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// Reads the nodes in topf's `topf.yaml`, and names the patches that topf would apply to them.
+/// Reads the nodes in topf's `topf.yaml`, with the patches that topf applies to them.
 struct TopfReader {
   let facts: FactReader
 
@@ -31,7 +31,7 @@ struct TopfReader {
     TalosDocument.mark(version: document.located("talosVersion"), facts)
     TalosCluster.setStacked(at: anchor, access: .unknown, &part)
 
-    let areAllRead = addNodes(document["nodes"], to: &part)
+    let (nodes, areAllRead) = nodes(in: document["nodes"], listedIn: &part)
     if let provider = document.located("nodesProvider") {
       part.stated.isPartialView = true
       part.missingFacts.append(
@@ -39,18 +39,18 @@ struct TopfReader {
           unevaluated: .nodeCount, "`nodesProvider` may add nodes",
           at: provider.span,
           evaluation: rendering))
-    } else if areAllRead, !part.nodes.isEmpty {
+    } else if areAllRead, !nodes.isEmpty {
       part.nodesStatedAt = anchor
     }
 
-    let patches = patches(of: part, in: document.located("patchesDir")?.value ?? ".")
-    facts.add(patches.flatMap(\.syntaxErrors))
-    part.missingFacts += patches.filter(\.matters).map { $0.missingFact(evaluation: rendering) }
+    add(nodes, patchedBy: document.located("patchesDir")?.value ?? ".", to: &part)
     return part
   }
 
-  /// Adds the nodes, and returns whether each has a known name and role.
-  private func addNodes(_ list: DataNode?, to part: inout ClusterFragment) -> Bool {
+  /// Returns the control-plane nodes, and whether each entry has a known name and role.
+  private func nodes(in list: DataNode?, listedIn part: inout ClusterFragment) -> ([NodeFact], Bool)
+  {
+    var nodes: [NodeFact] = []
     var areAllRead = true
     for (index, item) in (facts.items(list, "nodes") ?? []).enumerated() {
       guard let host = facts.fact(item["host"], "nodes[\(index)].host"),
@@ -65,7 +65,7 @@ struct TopfReader {
       case "control-plane":
         var node = NodeFact(name: host.value, span: host.span)
         node.address = facts.fact(item["ip"], "nodes[\(index)].ip")
-        part.nodes.append(node)
+        nodes.append(node)
 
         var entry = HostFact(list: "nodes", span: host.span)
         entry.name = host
@@ -78,21 +78,28 @@ struct TopfReader {
         areAllRead = false
       }
     }
-    return areAllRead
+    return (nodes, areAllRead)
   }
 
-  /// Returns the patches of the control-plane nodes (pkg/config/patches.go). Those of the workers are
-  /// recorded as companions too, so that they are not reported as unused.
-  private func patches(of part: ClusterFragment, in directory: String) -> [LooseTalosPatch] {
+  /// Adds the nodes with the patches for all nodes, for their role and for themselves (pkg/config/patches.go). Those
+  /// of the workers are recorded as companions too, so that they are not reported as unused.
+  private func add(_ nodes: [NodeFact], patchedBy directory: String, to part: inout ClusterFragment)
+  {
     func files(in names: [String]) -> [SourceFile] {
-      names.flatMap {
+      let found = names.flatMap {
         self.files(below: PathName.normalized("\(facts.input.directory)\(directory)/\($0)"))
       }
+      facts.input.note(companions: Set(found.map(\.id)))
+      return found
     }
-    let own = files(in: ["control-plane", "all"] + part.nodes.map { "node/\($0.name)" })
-    let ofWorkers = files(in: ["worker"] + part.stated.workerNames.sorted().map { "node/\($0)" })
-    facts.input.note(companions: Set((own + ofWorkers).map(\.id)))
-    return own.map(LooseTalosPatch.init)
+    _ = files(in: ["worker"] + part.stated.workerNames.sorted().map { "node/\($0)" })
+
+    let shared = files(in: ["all", "control-plane"]).map { TalosPatch($0) }
+    let own = nodes.map { files(in: ["node/\($0.name)"]).map { TalosPatch($0) } }
+    let patches = shared + own.joined()
+    facts.add(patches.flatMap(\.syntaxErrors))
+    part.account(for: patches.filter(\.matters), evaluation: rendering)
+    part.add(zip(nodes, own).map { ($0, TalosConfig(applying: shared + $1)) })
   }
 
   private func files(below directory: String, depth: Int = 0) -> [SourceFile] {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FormatSupport
+internal import InstallerFormats
 internal import Syntax
 
 /// Evaluates a root module and the modules that it calls, once for each environment.
@@ -147,7 +148,8 @@ final class TerraformRoot {
         counted.map {
           $0.markingDefaultCount(in: module) { loader.sampleValues(in: self.module.directory) }
         }, machines: creators)
-      return machines.addingTalosEndpoint(of: blocks, to: parts)
+      return applyingTalosPatches(
+        of: module, in: scope, to: machines.addingTalosEndpoint(of: blocks, to: parts))
     }
     // A module that is named after the control plane has machines, however it creates them.
     let call = body.all("module").compactMap(\.labels.last).first {
@@ -158,8 +160,21 @@ final class TerraformRoot {
     let role = hasPool ? settings.firstResult { machines.roleMention(in: $0.value) } : nil
     var made = created ?? found.first ?? (call?.span ?? role).map { machines.marker(at: $0) }
     if made?.name == nil { made?.name = counted.first?.name ?? label }
-    return machines.addingTalosEndpoint(
-      of: blocks, to: gaps.marking([made].compactMap(\.self), machines: creators))
+    let parts = gaps.marking([made].compactMap(\.self), machines: creators)
+    return applyingTalosPatches(
+      of: module, in: scope, to: machines.addingTalosEndpoint(of: blocks, to: parts))
+  }
+
+  private func applyingTalosPatches(
+    of module: TerraformModule, in scope: TerraformScope, to parts: [ClusterFragment]
+  ) -> [ClusterFragment] {
+    guard parts.count == 1, module.words.distribution == .talos else { return parts }
+
+    let patches = TerraformTalosPatches(module: module, scope: scope, loader: loader).all
+    var part = parts[0]
+    part.apply(patches)
+    filesRead.formUnion(part.includedFiles)
+    return [part]
   }
 
   /// Names a resource such as `server` after the control plane, if its `count` is computed from one

@@ -50,7 +50,7 @@ struct TerraformScope {
       blocks: body.blocks.map { $0.with(evaluate($0.body, keepsLocations: keepsLocations)) })
   }
 
-  private func evaluate(_ value: HCLValue, depth: Int) -> HCLValue {
+  func evaluate(_ value: HCLValue, depth: Int = 0) -> HCLValue {
     budget.steps -= 1
     guard budget.steps > 0, depth < Self.maxDepth else { return .unknown(value.span) }
     switch value {

@@ -181,6 +181,8 @@ final class TerraformLoader {
     return file.bytes.split { $0 != dot && !$0.isDigit }.filter { $0.count { $0 == dot } == 3 }
   }
 
+  func file(at path: String) -> SourceFile? { companions?.file(path) }
+
   func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
 
   /// Returns the values that samples such as `terraform.tfvars.example` give the variables, as they are written.

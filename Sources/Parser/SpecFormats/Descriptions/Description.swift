@@ -47,6 +47,8 @@ package struct Description {
   var unusedColumns: [DescriptionReader.Entry] = []
   /// The problem of a server list that is too long to be read.
   var excess: InputProblem?
+  /// Whether the rows come from a table, whose other text may be in any encoding.
+  var isTable = false
   /// Whether a list gives its machines the roles of Kubernetes.
   var hasRoleColumn = false
   var namedWorkers: [MachineRow] = []

@@ -364,8 +364,11 @@ struct MachineItem {
         if node.oneOrMore.contains(where: { RoleWords.roles(in: $0.value) != nil }) { continue }
       }
       hasUnknownRole = true
-      if let meant = words.firstResult(RoleWords.nearestRole) {
-        problems.report("unknown role; did you mean `\(meant)`?", text.span)
+      // The rest of the cell may be a note, so only the misspelled word is printed.
+      if let word = words.first(where: { RoleWords.nearestRole(to: $0) != nil }),
+        let meant = RoleWords.nearestRole(to: word)
+      {
+        problems.report("unknown role `\(word)`; did you mean `\(meant)`?", text.span)
       }
     }
   }

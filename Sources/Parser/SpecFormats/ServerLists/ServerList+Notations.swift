@@ -56,9 +56,11 @@ extension ServerList {
   }
 
   private static func readTable(in input: FormatInput) -> Description? {
-    ServerTable.tables(in: input, needsRoles: false).firstResult {
+    var description = ServerTable.tables(in: input, needsRoles: false).firstResult {
       readRows($0.rows, problems: $0.problems, in: input)
     }
+    description?.isTable = true
+    return description
   }
 
   private static func readTerraformVariables(in input: FormatInput) -> Description? {

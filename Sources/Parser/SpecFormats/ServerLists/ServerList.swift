@@ -48,7 +48,9 @@ package struct ServerList {
     // `part` holds the servers as a cluster. It stays empty until `readAsCluster` builds it.
     part = ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true)
     excluded = description.excluded
-    problems = Self.problems(in: description)
+    let encodingProblem =
+      description.isTable ? description.garbledValue(in: input.file) : input.file.encodingProblem
+    problems = encodingProblem.map { [$0] } ?? Self.problems(in: description)
     guard problems.isEmpty else { return }
 
     let serversWithRoles = Servers(withRolesIn: description)
@@ -152,7 +154,8 @@ package struct ServerList {
     return rows.filter(\.isUsable).map(\.machine).compactMap { server in
       guard let name = server.label?.value else { return problem(ofUnnamedAt: server.span) }
       if let address = server.address, isMalformedAddress(address.value) {
-        return InputProblem("the address of \(name) is not a valid IP address", address.span)
+        return InputProblem(noAddress: address.value[...], address.span)
+          ?? InputProblem("the address of \(name) is not a single IP address", address.span)
       }
       return duplicates.recordName(of: server) ?? duplicates.recordAddress(of: server, named: name)
     }

@@ -74,6 +74,19 @@ extension Description {
   }
 }
 
+extension Description {
+  /// Returns a problem if an invalid byte is in a value that a row gives. It could pass for another machine or site.
+  func garbledValue(in file: SourceFile) -> InputProblem? {
+    if ByteSearch.isASCII(file.bytes) { return nil }
+
+    let spans = rows.flatMap { machine, _ in
+      [machine.name, machine.address, machine.cluster].compactMap { $0?.span }
+        + machine.domains.map(\.span)
+    }
+    return spans.sorted().firstResult(file.encodingProblem(in:))
+  }
+}
+
 extension DataNode {
   /// The document itself if it is a list, or the page of a list that NetBox's API returns.
   var bareList: DataNode? { kind == .sequence ? self : self["results"] }

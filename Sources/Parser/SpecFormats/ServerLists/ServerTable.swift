@@ -258,6 +258,10 @@ extension ServerTable {
       var section: Located<String>?
 
       while !isAborted, skippableLines > 0, let line = nextLine() {
+        if isEmptyRow(line) {
+          followsGap = true
+          continue
+        }
         if let heading = markdownHeading(at: line) { section = heading }
 
         if var table = newTable(at: line) {
@@ -285,6 +289,12 @@ extension ServerTable {
 
     private func startOfLine(after end: Int) -> Int {
       end + (file.bytes[end...].starts(with: "\r\n".utf8) ? 2 : 1)
+    }
+
+    /// Excel saves every row that was ever formatted, so there may be a million of these.
+    private func isEmptyRow(_ line: Range<Int>) -> Bool {
+      guard isInTable, let separator = tables[tables.count - 1].separator else { return false }
+      return file.bytes.firstOffset(in: line) { $0 != separator } == nil
     }
 
     private func markdownHeading(at line: Range<Int>) -> Located<String>? {

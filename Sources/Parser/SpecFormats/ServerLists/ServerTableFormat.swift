@@ -35,7 +35,8 @@ package enum ServerTableFormat: Format {
       let unnamed = description.lists.flatMap(\.machines).filter { $0.label == nil }.map(\.span)
         .uniqued
       let problems =
-        table.problems + readings.flatMap(\.doubts).uniqued
+        description.garbledValue(in: input.file).map { [$0] } ?? table.problems
+        + readings.flatMap(\.doubts).uniqued
         + unnamed.map(ServerList.problem(ofUnnamedAt:))
       result.isRecognized = true
       result.template = result.template ?? template(around: table, in: input)

@@ -50,7 +50,10 @@ package enum ShellListFormat: Format {
         isArray = words[place].first == UInt8(ascii: "(")
       }
       guard let name = open else { continue }
-      let rows = words.compactMap { row($0, of: name, file) }
+      // In `MASTERS=(ash elm oak)`, every word is a host, with or without a number.
+      let hasOnlyNames =
+        isArray && name.hasSuffix("s") && file.text(line).contains(/=\([\w\s"'-]+\)/)
+      let rows = words.compactMap { row($0, of: name, hasOnlyNames: hasOnlyNames, file) }
       if let list = lists.firstIndex(where: { $0.name == name }) {
         lists[list].rows += rows
       } else if !rows.isEmpty {
@@ -83,12 +86,12 @@ package enum ShellListFormat: Format {
   /// Parses `10.0.0.1`, `master1:10.0.0.1` or `[master1]=10.0.0.1`. Returns `nil` if neither the
   /// host name nor the variable name (`master_ips`, `etcd_nodes`) indicates a role.
   private static func row(
-    _ word: ArraySlice<UInt8>, of list: String, _ file: SourceFile
+    _ word: ArraySlice<UInt8>, of list: String, hasOnlyNames: Bool, _ file: SourceFile
   ) -> TextTable.Row? {
     let pieces = word.split { "()[]=:".utf8.contains($0) }.map { file.located($0.indices) }
     let address = pieces.first { IPAddress.parse($0.value) != nil }
     let name = pieces.first { text in
-      text.value.first?.isLetter == true && text.value.contains(where: \.isNumber)
+      text.value.first?.isLetter == true && (hasOnlyNames || text.value.contains(where: \.isNumber))
         && text.value.allSatisfy { $0.isLetter || $0.isNumber || "-.".contains($0) }
     }
     let words = list.split(separator: "_").filter { !["ip", "ips", "host", "hosts"].contains($0) }

@@ -70,7 +70,7 @@ final class ExaminedFile {
 
   /// Whether the encoding or the line endings affect more than the comments.
   private var isGarbled: Bool {
-    file.endsLinesInCR || FileReading.encodingProblem(in: input.file) != nil
+    file.endsLinesInCR || input.file.encodingProblem != nil
   }
 
   /// Parses the file, and marks the result if the file is misencoded, encrypted or a template.
@@ -121,7 +121,11 @@ final class ExaminedFile {
   /// from reading the file, or may explain the problems in `result`.
   private func relevantEncodingProblem(given result: ReadResult) -> InputProblem? {
     let hasProblems = !result.problems.isEmpty
-    guard result.isRecognized || hasProblems, let problem = FileReading.encodingProblem(in: file)
+    // A table of servers checks the values that it uses, and no component reads it.
+    let isServerTable =
+      result.parts.isEmpty
+      ? input.isSpreadsheet : result.parts.allSatisfy { $0.stated.serverTable != nil }
+    guard result.isRecognized || hasProblems, !isServerTable, let problem = file.encodingProblem
     else { return nil }
     if hasProblems || file.endsLinesInCR { return problem }
 
@@ -130,7 +134,7 @@ final class ExaminedFile {
     if isYAMLOrJSONConfig { return problem }
 
     // Most of a page or a script is prose, which no result depends on.
-    return input.isPage || input.looksLikeScript ? nil : FileReading.encodingProblem(in: input.file)
+    return input.isPage || input.looksLikeScript ? nil : input.file.encodingProblem
   }
 
   /// Returns `result` with the facts of a documentation page. If the page is only a fallback, the

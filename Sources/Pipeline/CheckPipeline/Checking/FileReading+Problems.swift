@@ -4,7 +4,7 @@ internal import FormatSupport
 internal import InputLoading
 internal import ProjectConfig
 internal import SpecFormats
-package import Syntax
+internal import Syntax
 
 extension FileReading {
   /// Returns a problem if a file is empty, binary, or haplan's own config.
@@ -22,7 +22,9 @@ extension FileReading {
       return nil
     }
     let fault =
-      if Compression.isCompressed(file.bytes) {
+      if [".xlsx", ".xlsm", ".xls", ".ods"].contains(where: file.name.inLowercase.hasSuffix) {
+        "is a spreadsheet workbook: save it as CSV"
+      } else if Compression.isCompressed(file.bytes) {
         "is compressed: decompress it first"
       } else if TextEncoding.hasByteOrderMark(file.bytes) {
         "is not valid UTF-16: save it as UTF-8"
@@ -37,46 +39,11 @@ extension FileReading {
     byte == 0x20 || (0x09...0x0D).contains(byte)
   }
 
-  /// Returns a problem for the first byte that is not valid UTF-8, or for lines that end in CR alone.
-  package static func encodingProblem(in file: SourceFile) -> InputProblem? {
-    let remedy =
-      [".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
-      ? "save as CSV UTF-8" : "save it as UTF-8"
-    if file.endsLinesInCR, let end = ByteSearch.firstIndex(of: 0x0D, in: file.bytes) {
-      return InputProblem(
-        "the lines end in CR alone; \(remedy), with LF or CRLF line endings", Span(file.id, 0, end))
-    }
-
-    guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
-    let byte = String(file.bytes[offset], radix: 16, uppercase: true)
-    return InputProblem(
-      "the file is not UTF-8 (invalid byte 0x\(byte)); \(remedy)", Span(file.id, offset, offset + 1)
-    )
-  }
-
-  /// Returns the offset of the first byte that is not valid UTF-8, or `nil` if there is none.
-  private static func firstInvalidUTF8(_ bytes: [UInt8]) -> Int? {
-    // Validation is nearly free for ASCII. The slow search runs only if it fails.
-    if ByteSearch.isASCII(bytes) || String(validating: bytes, as: UTF8.self) != nil {
-      return nil
-    }
-
-    var decoder = UTF8()
-    var iterator = bytes.makeIterator()
-    var offset = 0
-    while true {
-      switch decoder.decode(&iterator) {
-      case .scalarValue(let scalar): offset += UTF8.width(scalar)
-      case .emptyInput: return nil
-      case .error: return min(offset, bytes.count - 1)
-      }
-    }
-  }
-
   /// Returns the problem with a named file in no supported format, such as a syntax error or
   /// template syntax. Returns `nil` if the file is simply unrelated.
   static func problemOfUnsupported(_ input: FormatInput) -> InputProblem? {
-    if let problem = encodingProblem(in: input.file) { return problem }
+    // A list of servers checks the values that it uses.
+    if !input.isSpreadsheet, let problem = input.file.encodingProblem { return problem }
     if let templateProblem = input.controlFlow { return templateProblem }
     if let kindSpan = unversionedKindSpan(input) {
       return InputProblem(
@@ -105,10 +72,10 @@ extension FileReading {
     // Such a file is meant as config, even if it quotes an error.
     if isYAMLOrJSON { return nil }
 
-    if let error = input.file.knownError() {
+    if let error = input.file.knownError(includesNormal: true) {
       // An excerpt would mask most words of the error, so the problem is about the whole file.
       return InputProblem(
-        "this error means that \(error.value.meaning); \(error.value.next())",
+        "this \(error.value.isNormal ? "line" : "error") means that \(error.value.meaning); \(error.value.next())",
         Span(error.span.file, 0, 0))
     }
 

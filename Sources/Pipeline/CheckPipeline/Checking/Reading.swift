@@ -245,15 +245,15 @@ extension Reading {
     return hasCluster ? (reselected, reassembled) : (selected, assembled)
   }
 
-  /// Returns the notices. Verbose ones name the assembly rules and every skipped file. Otherwise, one line counts
-  /// the skipped files that no other line names.
+  /// Returns the notices. Verbose ones name the assembly rules and every skipped file. Otherwise, if there is no
+  /// cluster, one line counts the skipped files that no other line names.
   package func notices(isVerbose: Bool) -> [String] {
     if isVerbose { return notices.map { $0.line(isVerbose: true) } }
 
     let lines = notices.filter { !$0.isDetail }.map(\.text)
     let directoryCount = unreadDirectories.all.count
     let paths = Set(notices.flatMap(\.countedPaths))
-    guard !paths.isEmpty else { return lines }
+    guard !paths.isEmpty, describedClusters.isEmpty else { return lines }
 
     let counts = [(paths.count - directoryCount, "file"), (directoryCount, "directory")]
       .filter { count, _ in count > 0 }.map { count, noun in Words.counted(count, noun) }

@@ -26,7 +26,7 @@ package enum Repository {
   }
 
   /// Returns the nearest directory at or above an absolute path that contains `.git`.
-  private static func top(of directory: String) -> String? {
+  package static func top(of directory: String) -> String? {
     PathName.ancestorDirectories(from: directory).first { ancestor in
       let gitPath = ancestor == "/" ? "/.git" : "\(ancestor)/.git"
       // Any kind of entry counts, because `.git` is a file in a worktree or a submodule.

@@ -172,10 +172,12 @@ package struct Baseline: Sendable, Equatable {
   func matches(_ report: CheckReport) -> [(print: String, entry: Entry?)] {
     let root = Repository.root
     var prints = Fingerprints(report.files, root: root)
+    var formerPrints = Fingerprints(report.files, root: root, hashesSecrets: true)
     let known = Dictionary(entries.map { ($0.fingerprint, $0) }, uniquingKeysWith: { $1 })
     var matches = report.findings.map { finding in
       let print = prints.fingerprint(of: finding)
-      return (print: print, entry: known[print].flatMap { $0.rule == finding.rule ? $0 : nil })
+      let entry = known[formerPrints.fingerprint(of: finding)] ?? known[print]
+      return (print: print, entry: entry?.rule == finding.rule ? entry : nil)
     }
     let met = Set(matches.compactMap { $0.entry?.fingerprint })
     var idle = Dictionary(grouping: entries.filter { !met.contains($0.fingerprint) }) {
@@ -189,9 +191,11 @@ package struct Baseline: Sendable, Equatable {
       let own = [finding.rule, root.relative(path) ?? path]
       let place = idle[own]?.firstIndex { entry in
         let duplicates = copies[[entry.rule, entry.path, entry.message]] ?? 1
-        return prints.isLegacy(
-          entry.fingerprint, of: finding, message: entry.message, duplicates: duplicates,
-          formerName: finding.cluster.flatMap { formerNames[$0] ?? nil })
+        return [prints, formerPrints].contains {
+          $0.isLegacy(
+            entry.fingerprint, of: finding, message: entry.message, duplicates: duplicates,
+            formerName: finding.cluster.flatMap { formerNames[$0] ?? nil })
+        }
       }
       if let place { matches[index].entry = idle[own]?.remove(at: place) }
     }

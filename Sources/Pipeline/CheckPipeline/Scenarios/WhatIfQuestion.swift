@@ -83,6 +83,7 @@ package struct WhatIfQuestion: Sendable {
       entry.unavailable = unavailable
       entry.worstCases = instances[index].filter { !$0.isKnown }.map(\.element)
       addDetails(to: &entry, from: assessment)
+      if let partition { entry.timeline = Self.takeovers(after: partition, in: entry, assessment) }
       return entry
     }
     guard groupsFailures, partition == nil, !(maintained + failed).isEmpty || !unnamed.isEmpty
@@ -195,6 +196,25 @@ package struct WhatIfQuestion: Sendable {
   }
 
   // MARK: Partitions
+
+  /// Returns the standbys' takeovers on the only side that schedules pods. For that side, the others have failed.
+  private static func takeovers(
+    after partition: [Side], in entry: WhatIfReport.Entry, _ assessment: Assessment
+  ) -> [TimelineEvent] {
+    guard case .sides(let sides, _) = entry.answer else { return [] }
+
+    let isUp = sides.map {
+      $0.services.contains { $0.service == .scheduling && $0.status == .works }
+    }
+    guard isUp.count(where: \.self) == 1 else { return [] }
+
+    let cutOff = zip(partition, isUp).filter { !$1 }.flatMap(\.0.elements).filter {
+      ElementNames.has(assessment, $0)
+    }
+    return assessment.timeline(afterFailing: entry.failed + cutOff).filter {
+      $0.kind == .controllerManagerTakeover || $0.kind == .schedulerTakeover
+    }
+  }
 
   private struct Side {
     var names: [String] = []

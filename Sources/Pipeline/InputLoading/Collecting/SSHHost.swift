@@ -28,7 +28,10 @@ package struct SSHHost: Sendable, Equatable {
     self.name = name
   }
 
-  /// Runs the script on all hosts in parallel, and returns the results in the same order.
+  /// The most `ssh` processes at once. Each takes several file descriptors, and macOS allows 256 by default.
+  static let maxRunning = 16
+
+  /// Runs the script on the hosts in parallel, and returns the results in the same order.
   static func read(
     _ hosts: [SSHHost], seconds: Int, on system: LiveHost, progress: ((String?) -> Void)?
   ) -> [Result<HostReport, System.Failure>] {
@@ -37,10 +40,13 @@ package struct SSHHost: Sendable, Equatable {
     // ssh gives up a second earlier, because its error is more specific.
     let options = ["BatchMode=yes", "ForwardAgent=no", "ConnectTimeout=\(max(1, seconds - 1))"]
     let prefix = ["ssh", "-T"] + options.flatMap { ["-o", $0] }
-    let results = system.runScript(
-      hosts.map { prefix + [$0.destination, remoteCommand] }, Array(HostScript.text.utf8), seconds
-    ) { running in
-      progress?("reading \(running.map { hosts[$0].name }.joined(separator: ", ")) over SSH")
+    let results = stride(from: 0, to: hosts.count, by: maxRunning).flatMap { start in
+      let batch = Array(hosts.dropFirst(start).prefix(maxRunning))
+      return system.runScript(
+        batch.map { prefix + [$0.destination, remoteCommand] }, Array(HostScript.text.utf8), seconds
+      ) { running in
+        progress?("reading \(running.map { batch[$0].name }.joined(separator: ", ")) over SSH")
+      }
     }
     return results.map { result in
       result.flatMap(report).mapError { System.Failure(message: "ssh \($0.message)") }

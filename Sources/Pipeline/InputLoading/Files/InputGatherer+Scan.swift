@@ -20,39 +20,10 @@ extension InputGatherer {
     ".tox",
   ]
 
-  /// The patterns of one .gitignore file.
-  final class Ignores {
-    let directory: String
-    let patterns: IgnorePatterns
-
-    /// The files below the directory that are in git's index, and their directories. Git never ignores these.
-    lazy var tracked: Set<String> = {
-      let paths = ((try? System.git(["ls-files", "-z"], in: directory))?.output ?? []).split(
-        separator: 0)
-      return Set(
-        paths.flatMap { PathName.ancestorDirectories(from: String(decoding: $0, as: UTF8.self)) })
-    }()
-
-    private var ignoredDirectories: [String: Bool] = [:]
-
-    init(directory: String, patterns: IgnorePatterns) {
-      self.directory = directory
-      self.patterns = patterns
-    }
-
-    /// Returns whether the patterns ignore a subdirectory. Every file below it asks, so the result is kept.
-    func ignores(directory path: String) -> Bool {
-      let isIgnored =
-        ignoredDirectories[path] ?? (patterns.verdict(path: path, isDirectory: true) == true)
-      ignoredDirectories[path] = isIgnored
-      return isIgnored
-    }
-  }
-
   /// Scans a directory recursively. `copy` is set if the whole directory is a backup, and `isInProject` if it
   /// is part of a project for a tool such as Pulumi.
   mutating func scan(
-    _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil,
+    _ directory: String, root: String, depth: Int, ignores: GitIgnores, copy: Copy? = nil,
     isInProject: Bool = false
   ) {
     guard var entries = entries(of: directory, depth: depth) else { return }
@@ -63,11 +34,8 @@ extension InputGatherer {
     }
 
     var ignores = ignores
-    if entries.contains(where: { $0.name == ".gitignore" }),
-      let own = readIgnores(in: directory)
-    {
-      ignores.append(own)
-    }
+    ignores.enter(directory, entries: entries, in: tree)
+
     let configuration = finder.configuration(inDirectory: directory)
     let prefix =
       switch directory {
@@ -211,7 +179,7 @@ extension InputGatherer {
   }
 
   private mutating func visit(
-    _ path: String, _ name: String, root: String, _ ignores: [Ignores], _ copy: Copy?,
+    _ path: String, _ name: String, root: String, _ ignores: GitIgnores, _ copy: Copy?,
     isLink: Bool = false
   ) {
     guard !ConfigurationFinder.isName(name), name != ".gitignore",
@@ -242,10 +210,10 @@ extension InputGatherer {
 
   /// Returns whether .gitignore excludes a path. Users often keep real config out of git, so
   /// skipping config adds a notice.
-  private mutating func isGitIgnored(_ path: String, isDirectory: Bool, _ ignores: [Ignores])
+  private mutating func isGitIgnored(_ path: String, isDirectory: Bool, _ ignores: GitIgnores)
     -> Bool
   {
-    guard isIgnored(path, isDirectory, ignores) else { return false }
+    guard ignores.ignores(path, isDirectory: isDirectory) else { return false }
     // An ignored directory may be a huge cache.
     var budget = Self.maxIgnoredFilesRead
     let name = PathName.base(path)
@@ -275,37 +243,5 @@ extension InputGatherer {
     guard !SourceCodeDetector.isName(PathName.base(path)) else { return false }
     guard let bytes = try? tree.read(path, limit: 1 << 20) else { return false }
     return ConfigFileHeuristics.isClearlyConfig(SourceFile(id: FileID(0), path: path, bytes: bytes))
-  }
-
-  private func readIgnores(in directory: String) -> Ignores? {
-    let path = directory == "." ? ".gitignore" : "\(directory)/.gitignore"
-    guard tree.isOnDisk, let text = try? tree.read(path, limit: 1 << 20) else { return nil }
-    let patterns = IgnorePatterns(text: text)
-    return patterns.isEmpty ? nil : Ignores(directory: directory, patterns: patterns)
-  }
-
-  /// Returns the .gitignore files of a relative path's parents, up to the current directory.
-  func parentIgnores(_ directory: String) -> [Ignores] {
-    guard !directory.hasPrefix("/"), directory != ".", !directory.hasPrefix("..") else { return [] }
-    return PathName.ancestorDirectories(from: directory).dropFirst().reversed().compactMap(
-      readIgnores)
-  }
-
-  private func isIgnored(_ path: String, _ isDirectory: Bool, _ ignores: [Ignores]) -> Bool {
-    for ignore in ignores.reversed() {
-      let relative =
-        ignore.directory == "." ? path : String(path.dropFirst(ignore.directory.count + 1))
-      // A scan enters an ignored directory only for its tracked files.
-      let parents = PathName.ancestorDirectories(from: relative).dropFirst().dropLast()
-      let isInIgnored = parents.contains {
-        ignore.ignores(directory: $0) && ignore.tracked.contains($0)
-      }
-      if let verdict = isInIgnored
-        ? true : ignore.patterns.verdict(path: relative, isDirectory: isDirectory)
-      {
-        return verdict && !ignore.tracked.contains(relative)
-      }
-    }
-    return false
   }
 }

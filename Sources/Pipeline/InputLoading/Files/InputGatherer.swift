@@ -81,7 +81,7 @@ package struct InputGatherer {
       switch tree.kind(of: path) {
       case .file: read(path, .scanned(directory: root))
       case .directory where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
-        scan(path, root: root, depth: 0, ignores: [])
+        scan(path, root: root, depth: 0, ignores: GitIgnores(below: path))
       default: continue
       }
       guard found.count > count else { continue }
@@ -104,7 +104,7 @@ package struct InputGatherer {
       overridesExclude =
         finder.configuration(inDirectory: directory)?.excludes(allOf: finder.absolute(directory))
         ?? false
-      scan(directory, root: directory, depth: 0, ignores: parentIgnores(directory))
+      scan(directory, root: directory, depth: 0, ignores: GitIgnores(above: directory, in: tree))
       addDeclaredPaths(below: directory)
     } else {
       read(path, .named)

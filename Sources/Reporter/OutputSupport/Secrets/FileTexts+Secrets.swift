@@ -13,7 +13,7 @@ extension FileTexts {
 
     init(_ bytes: [UInt8]) {
       ranges = SecretScanner.ranges(in: bytes)
-      masked = Redactor.mask(ranges, in: bytes)
+      masked = Redactor.overwriting(ranges, in: bytes)
       redactor.learn(ranges, in: bytes)
     }
 
@@ -26,6 +26,16 @@ extension FileTexts {
 
   /// Returns whether a file contains a secret.
   func hasSecrets(_ id: FileID) -> Bool { !secrets(id).ranges.isEmpty }
+
+  /// Returns a part of a file with a mask for each secret.
+  package func maskedText(_ range: Range<Int>, of id: FileID) -> String {
+    guard let file = file(id) else { return "" }
+
+    let inside = secrets(id).secretsTouching(range).map { $0.clamped(to: range) }
+    let shifted = inside.map { $0.lowerBound - range.lowerBound..<$0.upperBound - range.lowerBound }
+    return String(
+      decoding: Redactor.replacing(shifted, in: Array(file.bytes[range])), as: UTF8.self)
+  }
 
   /// Returns a line of a file as excerpts show it. See `ExcerptFilter.printable`.
   func printable(
@@ -80,14 +90,11 @@ extension FileTexts {
   /// Masks even short or partial secrets, but only between backticks, where messages quote input.
   private static func masking(_ secrets: [String], quotedIn text: String) -> String {
     guard !secrets.isEmpty else { return text }
-    func mask(_ text: some StringProtocol) -> String {
-      String(repeating: "*", count: text.utf8.count)
-    }
     let parts = text.split(separator: "`", omittingEmptySubsequences: false)
     return parts.enumerated().map { index, part in
       if index.isMultiple(of: 2) { return String(part) }
-      if part.count >= 4, secrets.contains(where: { $0.contains(part) }) { return mask(part) }
-      return secrets.reduce(String(part)) { $0.replacing($1, with: mask($1)) }
+      if part.count >= 4, secrets.contains(where: { $0.contains(part) }) { return Redactor.mask }
+      return secrets.reduce(String(part)) { $0.replacing($1, with: Redactor.mask) }
     }.joined(separator: "`")
   }
 

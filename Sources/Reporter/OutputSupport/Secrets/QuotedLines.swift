@@ -12,7 +12,7 @@ package struct QuotedLines {
   package init(of file: SourceFile) {
     self.file = file
     lines = Array(file.lines)
-    masked = Redactor.mask(SecretScanner.ranges(in: file.bytes), in: file.bytes)
+    masked = Redactor.overwriting(SecretScanner.ranges(in: file.bytes), in: file.bytes)
   }
 
   /// Returns a line without its indentation. The flags at `flagNames` are shown with their values.

@@ -2,13 +2,14 @@ package import Syntax
 
 /// Masks secrets in everything that haplan prints. `SecretScanner` decides what a secret is.
 ///
-/// A mask has one asterisk for each byte, so offsets, carets and table columns stay valid. A text
+/// Every mask in the output has the same length. A text
 /// that quotes a secret may lack the name that identifies it, so a redactor also remembers the
 /// values that it found in the input files.
 package struct Redactor: Sendable {
   /// Shorter values are masked only in context, because they may equal an ordinary word.
   private static let minDistinctiveLength = 12
-  private static let asterisk = UInt8(ascii: "*")
+  /// The text that replaces a secret of any length.
+  static let mask = "****"
 
   /// The distinctive values and their escaped forms, by their first bytes.
   private var values: [ArraySlice<UInt8>: Set<[UInt8]>] = [:]
@@ -72,16 +73,37 @@ package struct Redactor: Sendable {
       isUnknown && !Vocabulary.isKeyword(bytes)
       || SecretName(Array(name.utf8)[...])?.holdsSecret(bytes[...]) == true
     let secrets = isSecret ? [bytes.indices] : SecretScanner.ranges(in: bytes, source: .message)
-    return secrets.isEmpty ? value : String(decoding: mask(secrets, in: bytes), as: UTF8.self)
+    return secrets.isEmpty ? value : String(decoding: replacing(secrets, in: bytes), as: UTF8.self)
   }
 
-  func masked(_ bytes: [UInt8], source: SecretScanner.Source) -> [UInt8] {
-    Self.mask(SecretScanner.ranges(in: bytes, source: source) + occurrences(in: bytes), in: bytes)
+  private func masked(_ bytes: [UInt8], source: SecretScanner.Source) -> [UInt8] {
+    Self.replacing(secrets(in: bytes, source: source), in: bytes)
   }
 
-  static func mask(_ ranges: [Range<Int>], in bytes: [UInt8]) -> [UInt8] {
+  func secrets(in bytes: [UInt8], source: SecretScanner.Source) -> [Range<Int>] {
+    SecretScanner.ranges(in: bytes, source: source) + occurrences(in: bytes)
+  }
+
+  /// Returns the text with one mask for each run of secrets.
+  static func replacing(_ secrets: [Range<Int>], in bytes: [UInt8]) -> [UInt8] {
+    if secrets.isEmpty { return bytes }
+
+    var result: [UInt8] = []
+    var next: Int?
+    for secret in secrets.filter({ !$0.isEmpty }).sorted(by: { $0.lowerBound < $1.lowerBound }) {
+      if secret.lowerBound > next ?? -1 {
+        result += bytes[(next ?? 0)..<secret.lowerBound] + mask.utf8
+      }
+      next = max(next ?? 0, secret.upperBound)
+    }
+    return result + bytes[(next ?? 0)...]
+  }
+
+  /// Returns the text with an asterisk for each byte of a secret, so that offsets stay valid. `DisplayLine` prints
+  /// each run of them as one character.
+  static func overwriting(_ secrets: [Range<Int>], in bytes: [UInt8]) -> [UInt8] {
     var bytes = bytes
-    for index in ranges.joined() { bytes[index] = asterisk }
+    for index in secrets.joined() { bytes[index] = UInt8(ascii: "*") }
     return bytes
   }
 

@@ -3,7 +3,11 @@ package struct LabeledLine: Hashable, Sendable {
   package let label: String
   package let text: String
 
-  package init(label: String, text: String) {
+  /// The lines to paste, which a terminal shows below the text as they are.
+  let block: [String]
+
+  package init(label: String, text: String, block: [String] = []) {
+    self.block = block
     self.label = label
     self.text = text
   }
@@ -33,6 +37,7 @@ extension [LabeledLine] {
       return terminal.fitted(
         line.text, first: indent + Terminal.padded(shown.label, labelWidth),
         rest: indent + Terminal.padded("", labelWidth + (isInList ? 2 : 0)))
+        + line.block.map { indent + Terminal.padded("", labelWidth + 2) + terminal.shown($0) }
     }
   }
 }

@@ -92,7 +92,8 @@ package struct FixDiff {
     after += secrets.masked[offset..<region.bytes.upperBound]
     var (old, new) = withoutCommonEnds(
       Self.split(secrets.masked[region.bytes]),
-      Self.split(secrets.redactor.masked(after, source: .file)[...]))
+      Self.split(
+        Redactor.overwriting(secrets.redactor.secrets(in: after, source: .file), in: after)[...]))
     if old == [[]] { old = [] }
     let removed = old.map { printable($0, of: file, edited: region.edits.map(\.span.range)) }
     let added = new.map { printable($0, of: file, edited: inserted) }

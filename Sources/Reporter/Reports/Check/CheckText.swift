@@ -25,14 +25,25 @@ package enum CheckText {
   ) -> [UInt8] {
     // Similar findings share one block, unless each is to be shown in full.
     let showsEachInFull = ending?.isWhole ?? false
-    let shown = showsEachInFull ? report : report.withoutLabNotes
+    let isShort = !showsEachInFull && report.isScan
+    var shown = showsEachInFull ? report : report.withoutLabNotes
+    if isShort { shown = shown.withoutUpgradeNotes }
     let findings = FindingBlock.all(in: shown, groups: !showsEachInFull)
-    let entries = report.problems.entries + findings.map { $0.entry(report.files) }
-    var blocks = entries.map { block(for: $0, files: report.files, on: terminal) }
+    var blocks = report.problems.entries.map { block(for: $0, files: report.files, on: terminal) }
+    var noteLines = ""
+    for finding in findings {
+      let entry = finding.entry(report.files)
+      if isShort, entry.severity == .note, !finding.first.failsRun {
+        noteLines += line(forNote: entry, on: terminal)
+      } else {
+        blocks.append(block(for: entry, files: report.files, on: terminal))
+      }
+    }
+    if !noteLines.isEmpty { blocks.append(noteLines) }
 
     if let ending {
       blocks = addingSummaries(of: report, to: blocks, on: terminal, ending: ending)
-      blocks += closingBlocks(of: shown, on: terminal)
+      blocks += closingBlocks(of: shown, on: terminal, isShort: isShort)
     } else if !blocks.isEmpty {
       // End with a blank line, because another report may follow.
       blocks.append("")
@@ -52,13 +63,15 @@ package enum CheckText {
   }
 
   /// Returns the unchecked files, the recommended command and the result line.
-  private static func closingBlocks(of report: CheckReport, on terminal: Terminal) -> [String] {
+  private static func closingBlocks(of report: CheckReport, on terminal: Terminal, isShort: Bool)
+    -> [String]
+  {
     var blocks: [String] = []
     if !report.unchecked.isEmpty { blocks.append(uncheckedBlock(of: report, on: terminal)) }
     for (invitation, command) in commands(of: report) {
       blocks.append("\(invitation)\n  \(terminal.theme.paint(command, .strong))\n")
     }
-    return blocks + [resultLine(of: report, on: terminal)]
+    return blocks + [resultLine(of: report, on: terminal, isShort: isShort)]
   }
 
   private static func summaryBlock(of report: CheckReport, on terminal: Terminal, ending: Footer)
@@ -67,6 +80,8 @@ package enum CheckText {
     if report.clusters.isEmpty { return nil }
 
     var entries = report.summariesBesideFindings(isWhole: ending.isWhole)
+    if !ending.isWhole { entries = report.shortening(entries) }
+
     // A run that fails shows its faults, so every other cluster gets one line.
     if report.fails, !ending.isWhole {
       let faulty = report.clustersWithFaults
@@ -95,7 +110,9 @@ package enum CheckText {
   }
 
   /// Returns the result line: `passed`, `failed` or similar, then the counts.
-  private static func resultLine(of report: CheckReport, on terminal: Terminal) -> String {
+  private static func resultLine(of report: CheckReport, on terminal: Terminal, isShort: Bool)
+    -> String
+  {
     func line(_ result: String, _ role: Theme.Role, _ text: String) -> String {
       // A script may read the last line, so it is wrapped only if the terminal's width is known.
       let device = terminal.isWidthKnown ? terminal : Terminal(width: .max, theme: terminal.theme)
@@ -114,11 +131,13 @@ package enum CheckText {
       let reason = "only templates were recognized"
       let hasVerdict = report.clusters.contains(where: \.cluster.isControlPlaneComplete)
       return hasVerdict
-        ? line("passed", .help, "\(counts)\(caveats(report)) (\(reason))\(report.passClauses)")
+        ? line(
+          "passed", .help,
+          "\(counts)\(caveats(report)) (\(reason))\(report.passClauses(withSteps: !isShort))")
         : line("nothing checked", .warning, reason)
     }
 
-    return line("passed", .help, counts + caveats(report) + report.passClauses)
+    return line("passed", .help, counts + caveats(report) + report.passClauses(withSteps: !isShort))
   }
 
   /// Returns the commands that fix or accept the findings, each with the sentence that introduces it.
@@ -156,6 +175,13 @@ package enum CheckText {
   ) -> [UInt8] {
     let blocks = report.entries.map { block(for: $0, files: report.files, on: terminal) }
     return Array(blocks.joined(separator: "\n").utf8)
+  }
+
+  /// Returns a note with its location, on one line that is never wrapped.
+  private static func line(forNote entry: CheckEntry, on terminal: Terminal) -> String {
+    let others = entry.otherLocations.isEmpty ? "" : " and \(entry.otherLocations.count) more"
+    let title = terminal.theme.paint("note[\(entry.rule)]", terminal.theme.role(of: .note))
+    return "\(title): \(Visible.text("\(entry.message) (\(entry.place)\(others))"))\n"
   }
 
   /// Returns one finding or problem: its message, source lines, notes and fixes.

@@ -44,13 +44,14 @@ extension CheckReport {
   }
 
   /// The clauses that end the result line of a run that passes, such as `; dev is a lab`.
-  var passClauses: String {
+  func passClauses(withSteps: Bool = true) -> String {
     passReasons.grouped { $0.reason.rank }.sorted { $0[0].reason.rank < $1[0].reason.rank }.map {
       group in
       let names = Words.few(group.map { Visible.text($0.cluster) })
       switch group[0].reason {
       case .lab: return group.count == 1 ? "; \(names) is a lab" : "; \(names) are labs"
       case .accepted: return "; the risk in \(names) is accepted"
+      case .guess where !withSteps: return "; the verdict for \(names) rests on a guess"
       case .guess(let step):
         let subject = group.count == 1 ? "it" : Visible.text(group[0].cluster)
         return

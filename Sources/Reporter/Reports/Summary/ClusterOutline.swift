@@ -25,13 +25,20 @@ extension Cluster {
 
   /// The topology that a scan found: `3 control-plane nodes, stacked etcd, VIP 10.0.0.10 (kube-vip)`.
   /// It is `nil` for a spec, and if the headline already says all that is known.
-  var foundOutline: String? {
+  var foundOutline: String? { foundOutline(naming: nil) }
+
+  /// Returns that topology with the origin of the node count; `nil` if there is no count for it to follow.
+  func foundOutline(naming count: CountSource?) -> String? {
     guard let site = stated.site, site.isScanned, stated.managedProvider == nil else { return nil }
     if case .spec = site.home { return nil }
     var parts: [String] = []
     // A script does not give the number of nodes, because any number of machines may run it.
     if !controlPlaneNodes.isEmpty, isControlPlaneComplete || !stated.hasScriptAsNode {
-      parts.append((isControlPlaneComplete ? "" : "at least ") + nodesOutline)
+      parts.append(
+        (isControlPlaneComplete ? "" : "at least ") + nodesOutline
+          + (count.map { " (\($0.shortText))" } ?? ""))
+    } else if count != nil {
+      return nil
     }
 
     let isDatastoreAssumed = stated.guesses.contains {

@@ -65,6 +65,8 @@ package struct Summary: Hashable, Sendable {
   var failover: String?
   /// The profile, if the cluster is a lab. Only `check` has it.
   var lab: String?
+  /// The step that confirms the guess behind a fault. On a terminal, it takes the place of `next`.
+  var confirmation: NextStep?
   /// The command that applies `fixSteps`.
   var command: SuggestedCommand?
 

@@ -35,7 +35,13 @@ extension Summary {
 
   /// Returns the block for a terminal, one string per line.
   package func text(name: String, on terminal: Terminal) -> [String] {
-    heading(name: name, on: terminal) + lines.text(indent: 4, on: terminal)
+    let steps =
+      confirmation.map { [$0.terminalLine($0.textWithLine)] }
+      ?? next.map { $0.terminalLine($0.text) }
+    var summary = self
+    summary.next = []
+    return heading(name: name, on: terminal)
+      + (summary.lines + (isForReviewer ? [] : steps)).text(indent: 4, on: terminal)
   }
 
   /// Returns the mark, the cluster's name and the headline for a terminal.

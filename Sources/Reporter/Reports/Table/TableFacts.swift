@@ -25,6 +25,8 @@ package struct TableFacts {
   /// The start of the line that records the `ClusterParts`.
   package static let parts = "parts "
 
+  /// The start of the line that records the endpoint of a cluster whose name does not identify it.
+  package static let endpoint = "endpoint "
   /// The start of a line that records a missing fact.
   package static let unknown = "unknown "
 
@@ -39,6 +41,9 @@ package struct TableFacts {
 
   /// The line for each machine, failure domain and VIP, with the name by which a table would print it.
   package private(set) var placement: [(name: String, line: String)] = []
+
+  /// The endpoint's line, which only a document's comment has.
+  private var endpointLines: [String] = []
 
   package init(lines: [String]) { self.lines = lines }
 
@@ -55,6 +60,9 @@ package struct TableFacts {
     }
     self.lines = lines
     placement = Self.placement(in: assessment)
+    if assessment.cluster.identity.isGeneric, let endpoint = assessment.cluster.endpoint {
+      endpointLines = [Self.endpoint + Self.plain(HostName.addressKey(endpoint.value))]
+    }
   }
 
   /// Returns the lines that record a figure, or its clauses in the line of its service.
@@ -234,7 +242,8 @@ package struct TableFacts {
     let words = TableWords(table)
     let shown = placement.filter { words.has($0.name) }
 
-    let comment = ["\(Self.opening) \(checksum)"] + lines + shown.map(\.line) + [Self.closing]
+    let comment =
+      ["\(Self.opening) \(checksum)"] + lines + endpointLines + shown.map(\.line) + [Self.closing]
     return ([TableLayout.current.marker, table] + comment).joined(separator: "\n")
   }
 }

@@ -7,7 +7,7 @@ internal import Syntax
 /// facts until they are updated.
 package struct TableLayout: Equatable {
   /// The layout that this release writes.
-  package static let current = TableLayout(number: 22)
+  package static let current = TableLayout(number: 23)
   /// The layout of tables written before layouts were numbered.
   package static let first = TableLayout(number: 1)
 

@@ -132,7 +132,7 @@ package enum WhatIfText {
         ]
       }
       return [.heading(heading(entry) + ", partitioned into \(split)")]
-        + [.sentence(note)] + each
+        + [.sentence(note)] + each + (entry.timeline.isEmpty ? [] : [.timeline(entry.timeline)])
     case .failures(let sweep): return blocks(of: sweep, entry)
     // Only JSON lists the scenarios one by one.
     case .scenarios: return [.heading(heading(entry))]

@@ -18,6 +18,18 @@ public struct HCLFile: Sendable {
   }
 }
 
+/// A function call anywhere in a Terraform file.
+public struct HCLCall: Sendable {
+  public let function: Located<String>
+  public let arguments: [HCLValue]
+
+  /// Returns the calls to some functions, in source order.
+  public static func all(to functions: Set<String>, in file: SourceFile) -> [HCLCall] {
+    var parser = HCLParser(file)
+    return parser.readCalls(to: functions)
+  }
+}
+
 /// A recursive descent parser whose depth is limited to `ConfigLimits.depth`.
 private struct HCLParser {
   private let file: SourceFile
@@ -255,6 +267,25 @@ private struct HCLParser {
     return .object(
       body.attributes.map { ($0.name, $0.value) },
       span(open.range.lowerBound..<tokens[position - 1].range.upperBound))
+  }
+
+  mutating func readCalls(to functions: Set<String>) -> [HCLCall] {
+    var calls: [HCLCall] = []
+    while let name = token {
+      position += 1
+      guard name.kind == .identifier, `is`("("), functions.contains(file.text(name.range)) else {
+        continue
+      }
+
+      var arguments: [HCLValue] = []
+      while `is`("(") && arguments.isEmpty || `is`(",") {
+        position += 1
+        skipNewlines()
+        if token != nil, !endsValue { arguments.append(readValue(depth: 0)) }
+      }
+      calls.append(HCLCall(function: located(name), arguments: arguments))
+    }
+    return calls
   }
 
   // MARK: Error recovery

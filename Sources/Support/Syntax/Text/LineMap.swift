@@ -1,7 +1,7 @@
 internal import Algorithms
 
-/// Converts byte offsets to lines and columns. Only LF and CRLF end a line; as in editors, NEL and
-/// the Unicode separators do not.
+/// Converts byte offsets to lines and columns. LF and CRLF end a line, and so does CR in a text without LF. As in
+/// editors, NEL and the Unicode separators do not.
 public struct LineMap: Sendable {
   private let bytes: [UInt8]
   /// Byte offset of each line's first byte; never empty.
@@ -10,7 +10,8 @@ public struct LineMap: Sendable {
   public init(_ bytes: [UInt8]) {
     self.bytes = bytes
     var starts = [bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0]
-    for (offset, byte) in bytes.enumerated() where byte == UInt8(ascii: "\n") {
+    let lineBreak = UInt8(ascii: ByteSearch.firstIndex(of: 0x0A, in: bytes) == nil ? "\r" : "\n")
+    for (offset, byte) in bytes.enumerated() where byte == lineBreak {
       starts.append(offset + 1)
     }
     lineStarts = starts

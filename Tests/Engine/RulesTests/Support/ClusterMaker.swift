@@ -45,7 +45,7 @@ struct ClusterMaker {
   /// Returns the view of the cluster that rules receive.
   func view(_ profile: Profile = .standard) -> ClusterView {
     let source = SourceFile(id: file, path: "cluster.yaml", text: text)
-    let cluster = Cluster(merging: [part], name: "test") { _ in source }
+    let cluster = Cluster(merging: [part], name: "shop") { _ in source }
     return ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: profile, files: [source],
       namedFiles: [file])

@@ -106,8 +106,8 @@ import Testing
     (request, "up"), ("\(request) || exit 1\necho up", "up"), ("set -e\n\(request)\necho up", "up"),
     ("\(request) || true\npidof haproxy || exit 1", "unknown"),
     ("pidof haproxy && \(request)", "up"), ("exec 3<>/dev/tcp/127.0.0.1/6443", "down"),
-    ("\(request) || killall -0 haproxy", "unknown"), ("\(request) || echo down", "unknown"),
-    ("\(request)\nexit 0", "unknown"), ("curl -sf http://127.0.0.1:8404/healthz", "unknown"),
+    ("\(request) || killall -0 haproxy", "unknown"), ("\(request) || echo down", "down"),
+    ("\(request)\nexit 0", "down"), ("curl -sf http://127.0.0.1:8404/healthz", "unknown"),
   ])
   func `only a script that fails moves the VIP`(script: String, expected: String) throws {
     let design = Design(backends: [[1], [1, 2, 3]], script: "/etc/keepalived/probe.sh")

@@ -108,7 +108,12 @@ import Testing
   {
     for design in Self.designs {
       let (_, assessment) = try assess(design.spec)
-      let mustChange = assessment.standing == .fatal || missesRequirement(assessment)
+      let points = assessment.singlePointsOfFailure(of: .controlPlane).certain
+      // `check` warns of this if the spec's requirements leave zones out.
+      let dependsOnOneOfItsZones =
+        design.zones.count > 1 && points.contains { $0.failureClass == .domain("zone") }
+      let mustChange =
+        assessment.standing == .fatal || missesRequirement(assessment) || dependsOnOneOfItsZones
       switch Improving.answer(for: Assessment(assessment.cluster), surviving: []) {
       case .kept: #expect(!mustChange, "\(design.spec)")
       case .change(let improvement, let best, _):

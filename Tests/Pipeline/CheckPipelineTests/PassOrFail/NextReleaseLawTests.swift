@@ -90,7 +90,8 @@ import Testing
 
     let suppressed = try LawCase(
       path, [(path, "# haplan: ignore-file[setting-unrecognized] new\n" + text)])
-    #expect(!suppressed.check.findings.contains { $0.category == .input }, item.comment)
+    #expect(
+      suppressed.check.suppressed.map(\.finding.rule) == ["setting-unrecognized"], item.comment)
   }
 
   static let mistaken = [

@@ -142,11 +142,10 @@ import Testing
     #expect(try statuses(ofSpec: spec + "requirements: {survive: [1 node]}") == [.notMet])
   }
 
-  @Test func `a move that decides the verdict is an unsafe fix`() throws {
-    let spec = "name: shop\ncontrolPlane:\n  count: 2\n  datastore: postgres\n"
-    let item = try LawCase("moved", spec: spec)
-    #expect(item.cluster?.datastoreName == "postgres")
-    #expect(item.check.findings.flatMap(\.fixes).map(\.safety) == [.unsafe])
+  @Test func `a database under controlPlane is the datastore`() throws {
+    let item = try LawCase(
+      "sql", spec: "name: shop\ncontrolPlane:\n  count: 2\n  datastore: postgres\n")
+    #expect(item.cluster?.datastoreName == "postgres" && item.check.findings.isEmpty)
   }
 
   // MARK: Guesses and placeholders

@@ -39,8 +39,8 @@ import Testing
       "masters: [{name: m1, az: a}, {name: m2, az: c}, {name: m3, az: b}]" + Self.mark("c")
     ),
     (
-      "masters: {count: 3, zone: a}",
-      "masters: {count: 3, zones: [a, b, c]}  # replace: b with a real zone, c with a real zone"
+      "profile: prod\nmasters: {count: 3, zone: a}",
+      "profile: prod\nmasters: {count: 3, zones: [a, b, c]}  # replace: b with a real zone, c with a real zone"
     ),
     (
       "zones:\n  a: {masters: 2}\n  b: {masters: 1}",

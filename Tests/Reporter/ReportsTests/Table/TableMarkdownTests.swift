@@ -25,7 +25,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v22 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v23 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     let stops = ["down", "down", "down"]
@@ -161,7 +161,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["</i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v22 --><!-- Generated down to the facts comment. Do not edit. -->\n"
+        "<!-- haplan table v23 --><!-- Generated down to the facts comment. Do not edit. -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(

@@ -49,7 +49,17 @@ import Testing
     let result = try Haplan.run(["init", "--ci", system, "--print"])
     let isGitHub = system == "github"
     #expect(result.stdout.contains("GitHub Action") == isGitHub)
-    #expect(result.stderr.contains("docs/ci.md") == (isGitHub && Haplan.releaseURL.isEmpty))
+  }
+
+  @Test func `a Git URL is written without its credentials`() throws {
+    let result = try Haplan.run([
+      "init", "--ci", "gitlab", "--print", "--from",
+      "https://me:secret@example.com/haplan.git#0a1b2c3",
+    ])
+    #expect(result.stdout.contains("\"https://example.com/haplan.git#0a1b2c3\""))
+    #expect(
+      !(result.stdout + result.stderr).contains("secret")
+        && result.stderr.contains("credentials were not written"))
   }
 
   @Test(arguments: [

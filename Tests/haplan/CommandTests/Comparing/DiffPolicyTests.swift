@@ -73,7 +73,7 @@ import Testing
     func diff(_ words: String...) throws -> Haplan.Result {
       try Haplan.run(["diff", "--rev"] + words, cwd: directory.file("a"))
     }
-    #expect(try diff("HEAD").stdout == "passed: 1 cluster unchanged\n")
+    #expect(try diff("HEAD").stdout == "passed: no regressions\n")
     try directory.write(".haplan.yaml", exclude)
     #expect(try diff("HEAD").stdout.contains("requirement \"1 zone\": required → dropped"))
     #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)

@@ -49,7 +49,7 @@ import Testing
       markdown.stdout.contains("### prod (worse)") && markdown.stdout.contains("but not of zone a"))
     let same = try Haplan.run(["diff", "old.yaml", "old.yaml"], cwd: directory.url)
     #expect(same.status == 0)
-    #expect(same.stdout == "passed: 1 cluster unchanged\n")
+    #expect(same.stdout == "passed: no regressions\n")
   }
 
   @Test func `removing a control-plane node is worse when etcd is not described`() throws {

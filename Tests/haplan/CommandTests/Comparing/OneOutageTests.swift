@@ -113,8 +113,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("ignore: [requirements]", "rules (requirements): on → off"),
-    ("severity: {quorum: note}", "severity of quorum: default → note"),
+    ("ignore: [requirements]", "rules (requirements) on → off"),
+    ("severity: {quorum: note}", "severity of quorum default → note"),
   ])
   func `a change that turns rules off is mentioned`(setting: String, line: String) throws {
     try commit(Self.sound, thenWrite: Self.sound)

@@ -66,7 +66,7 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write(
       "hosts.csv",
-      "name,ip,site,chassis\nn1,10.5.0.1,oslo,c1\nn2,10.5.0.2,oslo,c2\nn3,10.5.0.3,oslo,c3\n")
+      "name,ip,rack,chassis\nn1,10.5.0.1,r1,c1\nn2,10.5.0.2,r1,c2\nn3,10.5.0.3,r1,c3\n")
     let planned = try Haplan.run(
       ["plan", "hosts.csv", "--vip", "10.5.0.9", "-o", "yaml"], cwd: directory.url
     ).stdout
@@ -76,7 +76,7 @@ import Testing
           .status)
     }
 
-    #expect(planned.contains("single-point-of-failure(site oslo, cluster="), "\(planned)")
+    #expect(planned.contains("single-point-of-failure(rack r1, cluster="), "\(planned)")
     #expect(try status(of: planned) == 0)
     #expect(try status(of: planned.replacing(/chassis: c\d/, with: "chassis: c1")) == 1)
   }

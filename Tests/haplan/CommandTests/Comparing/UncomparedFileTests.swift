@@ -34,7 +34,8 @@ import Testing
     }
     let result = try diff(of: files)
     #expect(
-      result.stdout.hasSuffix("\npassed: 1 cluster not guarded; not compared: main.tf\n")
+      result.stdout.hasSuffix(
+        "\npassed: no regressions; 1 cluster not guarded; not compared: main.tf\n")
         && result.status == 0)
     #expect(try diff("--strict", of: files).status == 1)
     #expect(try diff("--strict") { _ in files(isNew: false) }.status == 0)
@@ -69,12 +70,10 @@ import Testing
     }
     let expected = """
       cannot compare vms.tf, which may decide the control plane:
-        - count = 3
-        + count = 2
+        2 - count = 3
+        2 + count = 2
 
-      ? shop: not guarded: no file that haplan reads gives its number of nodes
-          Not compared  vms.tf
-          Next          compare the output of `terraform show -json`
+      shop: vms.tf changed; not guarded
 
       If this is harmless, add `# haplan: ignore[regression] REASON` above that line.
       failed: 1 change could not be compared

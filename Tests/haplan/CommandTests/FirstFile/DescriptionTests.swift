@@ -192,7 +192,8 @@ import Testing
       ["diff", "a.yaml", "b.yaml"],
       ["a.yaml": "masters: \(from)\netcd: stacked", "b.yaml": "masters: \(to)\netcd: stacked"])
     #expect(
-      result.status == status && result.stdout.contains("etcd voting members"), "\(result)")
+      result.status == status && result.stdout.contains("control-plane nodes \(from) → \(to)"),
+      "\(result)")
   }
 
   @Test(arguments: [("c", 0), ("b", 1)])

@@ -148,7 +148,8 @@ import Testing
           "  cluster: survives the loss of any 1 machine\n    Assumed  zone home stays up"),
         "\(output)")
     }
-    #expect(try run(["check"], room, stacked, cloud).stdout.contains("x cluster"))
+    #expect(
+      try run(["check"], room, stacked, cloud).stdout.contains("warning[single-point-of-failure]"))
     #expect(
       try run(["check", "--survive", "1 zone"], room, stacked, cloud, "profile: lab").status == 1)
   }

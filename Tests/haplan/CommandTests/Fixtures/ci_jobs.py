@@ -82,6 +82,8 @@ def run_github(steps: list[dict], job_env: dict[str, str], context: dict, base: 
     env = {"RUNNER_TEMP": str(temp), "GITHUB_PATH": str(temp / "path"), "GITHUB_BASE_REF": base,
            "RUNNER_OS": "Linux", "RUNNER_ARCH": "X64", "GITHUB_OUTPUT": str(temp / "output"),
            "GITHUB_STEP_SUMMARY": str(temp / "summary"), **expand(job_env)}
+    env["GIT_CONFIG_GLOBAL"] = str(temp / "gitconfig")
+    context["env.HAPLAN_RELEASE"] = env.get("HAPLAN_RELEASE")
     status, log = 0, ""
     for step in (step for step in steps if "run" in step or "actions/cache" in step["uses"]):
         if status and "always()" not in step.get("if", ""):
@@ -91,8 +93,9 @@ def run_github(steps: list[dict], job_env: dict[str, str], context: dict, base: 
             continue
         if "uses" in step:
             options = expand(step["with"])
-            entry = top / "cache" / options["key"]
+            entry = top / "cache" / options["key"].replace("/", "_")
             if "/save@" in step["uses"]:
+                shutil.rmtree(entry, ignore_errors=True)
                 shutil.copytree(options["path"], entry)
             elif entry.exists():
                 shutil.copytree(entry, options["path"])
@@ -157,6 +160,29 @@ def run_action(inputs: dict[str, str], event: str) -> tuple[int, str]:
     return run_github(action["runs"]["steps"], {}, {**context, "github.action_path": str(top / "action")}, base)
 
 
+def check_git_source(open_job: dict) -> None:
+    """Builds from a local repository, with a stand-in for the build, from an empty cache and from a full one."""
+    source = top / "haplan.git"
+    (source / "bin").mkdir(parents=True)
+    (source / "bin/haplan").touch(0o755)
+
+    def publish(version: str) -> None:
+        (source / "bin/haplan").write_text(
+            f'#!/bin/sh\necho BUILDING {version}\ncd "$(dirname "$0")/.."\nmkdir .build\nln -s "{wrapper}" .build/haplan\n')
+        for words in ["init"], ["add", "."], ["commit", "-m", version]:
+            git("-C", source, *words)
+
+    publish("pinned")
+    job, remark = generate("--from", f"file://{source}")
+    assert "swift:" in str(job) and "not pinned" not in remark, remark
+    publish("later")
+    expect(run(job), 0, "BUILDING pinned")
+    source.rename(top / "gone.git")
+    result = run(job)
+    assert result[0] == 0 and "BUILDING" not in result[1], result
+    expect(run(open_job, variable=f"file://{top}/gone.git"), 0, "BUILDING later")
+
+
 def check_guide() -> None:
     """Runs the documented job for both events, on a harmless change and two harmful ones."""
     blocks = (repository / "docs/ci.md").read_text().split("```")
@@ -175,7 +201,7 @@ def check_guide() -> None:
 
     for zones, event, status, reason in (
         ("a: 2, b: 1, c: 2", "push", 0, "Skipping haplan diff"),
-        ("a: 2, b: 1, c: 2", "pull_request", 0, "unchanged"),
+        ("a: 2, b: 1, c: 2", "pull_request", 0, "no regressions"),
         ("a: 1, b: 1", "push", 1, "requirement-unmet"),
         ("a: 1, b: 1", "pull_request", 1, "requirement-unmet"),
         # Only `diff` fails this change.
@@ -226,6 +252,7 @@ else:
         assert "HAPLAN_RELEASE" in remark and "--from" in remark, remark
         expect(run(job), 2, "variable HAPLAN_RELEASE")
     expect(run(job, variable=url + "/"), 0)
+    check_git_source(job)
     job, remark = generate("--from", url)
     assert "HAPLAN_RELEASE" not in remark, remark
     assert ("cannot block a merge" in remark and "  rules: [" in remark) if system == "gitlab" else not remark, remark

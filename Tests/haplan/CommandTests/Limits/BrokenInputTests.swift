@@ -278,10 +278,13 @@ import Testing
     let skipped = try #require(try result.json()["skipped"] as? [[String: String]])
     #expect(skipped == [["path": template.name, "reason": "templated"]])
     // A kubeadm config cannot change the verdict of a spec, but another spec is another cluster.
-    let notice =
-      template.name == "kubeadm.yaml"
-      ? "skipped 1 file (template)" : "skipped \(template.name): templates must be rendered first"
-    #expect(result.stderr.contains(notice), "\(result.stderr)")
+    if template.name == "kubeadm.yaml" {
+      #expect(result.stderr == "")
+    } else {
+      #expect(
+        result.stderr.contains("skipped \(template.name): templates must be rendered first"),
+        "\(result.stderr)")
+    }
     #expect(try Haplan.run(["check", "--strict", "."], cwd: directory.url).status == 2)
   }
 

@@ -64,7 +64,8 @@ import Testing
         + "spec: {etcd: stacked, controlPlane: {nodes: [\(nodes.joined(separator: ", "))]}}\n"
     }
     let text = try ManagingToolLawTests.run(
-      ["diff", "a.yaml", "b.yaml"], ["a.yaml": spec(datedNodes: 1), "b.yaml": spec(datedNodes: 3)]
+      ["diff", "-v", "a.yaml", "b.yaml"],
+      ["a.yaml": spec(datedNodes: 1), "b.yaml": spec(datedNodes: 3)]
     ).words
     #expect(text.contains("certificates that can be lost") && !text.contains("worse"), "\(text)")
   }

@@ -138,7 +138,7 @@ import Testing
 
   // MARK: Talos
 
-  @Test(.requires("talosctl")) func `a Talos patch is harmless, already applied or named`() throws {
+  @Test(.requires("talosctl")) func `a Talos patch has the effect that talosctl gives it`() throws {
     let generate =
       "talosctl gen config lab https://127.0.0.1:6443 --talos-version v1.11 -t controlplane --with-docs=false --with-examples=false -o -"
     let config = try Haplan.shell(generate, [], usesRealClients: true).stdout

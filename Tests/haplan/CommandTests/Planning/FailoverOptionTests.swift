@@ -82,7 +82,7 @@ import Testing
       "base.yaml": Self.spec,
       "head.yaml": Self.spec.replacing("count: 3", with: "count: 3, etcdEndpoints: all\(lease)"),
     ])
-    let result = try directory.haplan("diff base.yaml head.yaml")
+    let result = try directory.haplan("diff -v base.yaml head.yaml")
     #expect(
       result.status == status && result.stdout.contains("24 s → 39 s"), "\(result.stdout)")
   }

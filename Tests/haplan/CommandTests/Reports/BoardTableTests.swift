@@ -97,7 +97,7 @@ import Testing
     for (side, advert) in [("old", 1), ("new", 2)] {
       for (path, text) in Self.pair(advert: advert) { files["\(side)/\(path)"] = text }
     }
-    let result = try Self.run(["diff", "old", "new"], files)
+    let result = try Self.run(["diff", "-v", "old", "new"], files)
     #expect(result.status == 0 && result.stdout.contains("VIP failover"), "\(result.stdout)")
   }
 

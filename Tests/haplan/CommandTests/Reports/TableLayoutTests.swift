@@ -160,7 +160,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v22 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v23 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -31,7 +31,7 @@ import Testing
         == status)
   }
 
-  @Test(arguments: [("", "note"), ("proxy_connect_timeout 60s;", "error")])
+  @Test(arguments: [("", "note"), ("proxy_connect_timeout 60s;", "warning")])
   func `max_fails does not multiply the connect timeout`(setting: String, severity: String) throws {
     let servers = (1...3).map { "server 10.7.0.\($0):6443 max_fails=4;\n" }.joined()
     let text =

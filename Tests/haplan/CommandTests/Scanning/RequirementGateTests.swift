@@ -101,7 +101,7 @@ import Testing
     ]
     let growth = try run(["diff", "old", "new"], files)
     #expect(growth.stderr.ranges(of: "skipped 1 file").count == 1, "\(growth)")
-    #expect(growth.stdout.hasSuffix("\npassed: 1 cluster changed, no regressions\n"))
+    #expect(growth.stdout.hasSuffix("\npassed: no regressions\n"))
     #expect(
       try run(["diff", "new", "old"], files).stdout.hasSuffix("\nfailed: 1 cluster got worse\n"))
   }

@@ -111,13 +111,13 @@ import Testing
       accepted.status == 0 && accepted.stdout.contains("prod was retired"), "\(accepted.stdout)")
   }
 
-  @Test(arguments: [("site", true), ("region", false)])
-  func `a failure domain that holds every node is named`(_ level: String, _ warns: Bool) throws {
+  @Test(arguments: ["site", "region"])
+  func `a failure domain that holds every node is named`(_ level: String) throws {
     let spec = Self.twoZones().replacing("zone: a}}\n  etcd", with: "zone: c}}\n  etcd")
       .replacing("{zone:", with: "{\(level): north, zone:")
     let text = try check(in: directory(["c.yaml": spec])).stdout
     #expect(text.contains("\(level) north stays up"), "\(text)")
-    #expect(text.contains("warning[single-point-of-failure]") == warns)
+    #expect(!text.contains("[single-point-of-failure]"))
   }
 
   @Test(arguments: [("1.34.1", true), ("1.41.0", false)])

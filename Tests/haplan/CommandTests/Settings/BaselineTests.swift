@@ -59,7 +59,9 @@ import Testing
         "message": "haproxy needs 1m to see that an API server is gone, and the node monitor's grace period is 50s: nodes turn NotReady before it does",
         "fingerprint": "7b507935934188a31c5f8828d768100d", "owner": "team-x"}]}
       """)
-    let check = ["check", "--select", "lb-detection-time", "--profile", "prod"]
+    let check = [
+      "check", "--select", "lb-detection-time", "--profile", "prod", "--fail-on", "warning",
+    ]
     let accepted = try Haplan.run(check + ["--baseline", "b.json", "."], cwd: directory.url)
     #expect(accepted.status == 0 && !accepted.stderr.contains("no longer match"))
     _ = try Haplan.run(check + ["--write-baseline", "b.json", "."], cwd: directory.url)

@@ -127,7 +127,7 @@ import Testing
     try directory.write("one.yaml", Self.zones("a: 3"))
     try directory.write("two.yaml", Self.zones("a: 2, b: 1"))
     let rule = "[single-point-of-failure] zone a is a single point of failure"
-    #expect(try concise("one.yaml", in: directory).map { $0.hasSuffix("error\(rule)") } == [true])
+    #expect(try concise("one.yaml", in: directory).map { $0.hasSuffix("warning\(rule)") } == [true])
     #expect(
       try concise("--profile", "lab", "two.yaml", in: directory).map { $0.hasSuffix("note\(rule)") }
         == [true])

@@ -4,8 +4,9 @@ import Syntax
 struct UnitSettingIgnored: Rule {
   private static let lostEnvironmentGrade = Grade.refused.only(
     "if the component loses environment variables")
-  private static let upgradeGrade = Grade(lab: .note, standard: .note, prod: .warning).only(
-    "if only HAProxy 3.3 and later reject the line")
+  private static let upgradeGrade = Grade(lab: .note, standard: .note, prod: .warning)
+    .onlyInOtherRelease(
+      "if only HAProxy 3.3 and later reject the line")
 
   static let about = RuleMetadata(
     name: "unit-setting-ignored", category: .input,

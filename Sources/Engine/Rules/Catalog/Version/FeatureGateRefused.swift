@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct FeatureGateRefused: Rule {
-  private static let unknownVersionGrade = Grade.warningInProd.only(
+  private static let unknownVersionGrade = Grade.warningInProd.onlyInOtherRelease(
     "if the Kubernetes version is unknown")
 
   static let about = RuleMetadata(

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct FlagNotInVersion: Rule {
-  private static let unknownVersionGrade = Grade.warningInProd.only(
+  private static let unknownVersionGrade = Grade.warningInProd.onlyInOtherRelease(
     "if the version is unknown and may still have the flag")
 
   static let about = RuleMetadata(

@@ -125,7 +125,7 @@ package struct EndpointHolders {
   private static func candidates(in file: SourceFile, resolveVariable: (Substring) -> String?)
     -> [Candidate]
   {
-    guard mayDefineVIP(file) else { return [] }
+    guard mayDefineVIP(file), hasDefiningWord(file) else { return [] }
 
     let lines = Self.lines(of: file)
     // Each YAML document is a range of line indices.
@@ -170,6 +170,12 @@ package struct EndpointHolders {
       && !PathClassifier.isSample(file.path, below: ".")
   }
 
+  /// Returns whether a file has a word that a definition needs. A CRD about virtual hosts or Services has none.
+  private static func hasDefiningWord(_ file: SourceFile) -> Bool {
+    let text = (file.name + " " + file.text(file.span)).inLowercase
+    return vipWords.contains(where: text.hasSubstring) || text.hasSubstring(": kube-apiserver")
+  }
+
   /// Returns the address that a line of a Service requests, either literally or as a `${variable}`.
   private static func serviceAddress(in line: String, resolveVariable: (Substring) -> String?)
     -> String?
@@ -211,7 +217,11 @@ package struct EndpointHolders {
   private static func vipAddress(
     in line: String, after precedingLines: ArraySlice<String>, in file: SourceFile
   ) -> String? {
-    guard let address = address(in: line) else { return nil }
+    // This rules out most lines without splitting them into words.
+    let isNearVIPWord = (precedingLines + [line, file.name.inLowercase]).contains { text in
+      vipWords.contains(where: text.hasSubstring)
+    }
+    guard isNearVIPWord, let address = address(in: line) else { return nil }
 
     // A generic key says nothing about the address, so the file's name and the nearby lines decide.
     let key = Self.key(of: line)

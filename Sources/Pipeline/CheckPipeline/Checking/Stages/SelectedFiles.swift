@@ -17,12 +17,13 @@ struct SelectedFiles {
   init(_ read: ReadFiles) {
     declared = read.declared
 
-    let excludedFiles = Set(read.exclusions.map(\.file))
+    let setAside = read.exclusions + ImageScripts.exclusions(in: read)
+    let excludedFiles = Set(setAside.map(\.file))
     let candidates = read.readings.filter { !excludedFiles.contains($0.file.id) }
     let selection = SourceSelection(Self.inputFiles(candidates), declared: read.declared)
     // The exclusion of a file that is not control-plane config is not worth reporting.
     let recognizedFiles = Set(read.readings.filter(\.isRecognized).map(\.file.id))
-    exclusions = selection.exclusions.filter { recognizedFiles.contains($0.file) } + read.exclusions
+    exclusions = selection.exclusions.filter { recognizedFiles.contains($0.file) } + setAside
     readings = read.readings.compactMap { reading in
       // A file that is excluded as a whole has no entry.
       guard let selectedDocuments = selection.documents[reading.file.id] else { return nil }

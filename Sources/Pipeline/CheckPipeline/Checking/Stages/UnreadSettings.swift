@@ -17,8 +17,12 @@ package struct UnreadSettings {
 
   private let clusters: [Cluster]
   private let files: [SourceFile]
-  /// For each cluster, its files and those that were read with them.
-  private let ownFiles: [Set<FileID>]
+  /// The indices of the clusters that consist of a file, or that were read with it.
+  private let usersByFile: [FileID: [Int]]
+  /// The clusters' files, under every leading part of their paths.
+  private lazy var filesByPrefix = Self.filesByPrefix(of: clusters, in: files)
+
+  private typealias ClusterFile = (cluster: Int, path: String)
 
   private static let decidingFlags = DecidingSetting.allCases.map(\.flag)
   /// The directories that hold other people's installers and charts.
@@ -28,14 +32,16 @@ package struct UnreadSettings {
     clusters = assembly.clusters
     files = selected.files
     let readings = Dictionary((read.readings + selected.readings).map { ($0.file.id, $0) }) { $1 }
-    ownFiles = clusters.map { cluster in
-      Set(cluster.files + cluster.files.flatMap { readings[$0]?.readWith ?? [] })
+    var users: [FileID: [Int]] = [:]
+    for (index, cluster) in clusters.enumerated() {
+      let own = Set(cluster.files + cluster.files.flatMap { readings[$0]?.readWith ?? [] })
+      for file in own { users[file, default: []].append(index) }
     }
+    usersByFile = users
     if clusters.isEmpty { return }
 
-    let usedFiles = Set(ownFiles.joined())
     let candidates = files.filter { file in
-      Self.maySetFlags(file, reading: readings[file.id], isUsed: usedFiles.contains(file.id))
+      Self.maySetFlags(file, reading: readings[file.id], isUsed: users[file.id] != nil)
     }
     let readNames = Self.namesOfDecidingFlags(in: clusters)
     let mentions = Parallel.map(count: candidates.count, jobs: jobs) {
@@ -137,9 +143,9 @@ package struct UnreadSettings {
   }
 
   /// Returns the indices of the clusters that use the mention's file, or else of those that are nearest to it.
-  private func owners(of mention: SettingMention) -> [Int] {
+  private mutating func owners(of mention: SettingMention) -> [Int] {
     let file = mention.span.file
-    let users = clusters.indices.filter { ownFiles[$0].contains(file) }
+    let users = usersByFile[file] ?? []
     guard users.isEmpty else {
       let inDocument = users.filter { mention.isInDocument(with: clusters[$0].anchor) }
       if !inDocument.isEmpty { return inDocument }
@@ -156,13 +162,30 @@ package struct UnreadSettings {
       !Self.isForOtherCluster(mention, in: source)
     else { return [] }
 
-    let path = source.path
-    let depths = clusters.map { cluster in
-      cluster.files.compactMap { files[$0]?.path }
-        .filter { !PathClassifier.areInOtherEnvironments($0, path) }
-        .map { zip($0.fields(at: "/"), path.fields(at: "/")).prefix(while: ==).count }.max()
+    for prefix in Self.prefixes(of: source.path).reversed() {
+      let nearest = (filesByPrefix[prefix] ?? []).filter {
+        !PathClassifier.areInOtherEnvironments($0.path, source.path)
+      }
+      if !nearest.isEmpty { return nearest.map(\.cluster).uniqued }
     }
-    guard let deepest = depths.compactMap(\.self).max() else { return [] }
-    return clusters.indices.filter { depths[$0] == deepest }
+    return []
+  }
+
+  private static func filesByPrefix(of clusters: [Cluster], in files: [SourceFile]) -> [[Substring]:
+    [ClusterFile]]
+  {
+    var index: [[Substring]: [ClusterFile]] = [:]
+    for (number, cluster) in clusters.enumerated() {
+      for path in cluster.files.compactMap({ files[$0]?.path }) {
+        for prefix in prefixes(of: path) { index[prefix, default: []].append((number, path)) }
+      }
+    }
+    return index
+  }
+
+  /// Returns the leading parts of a path, from none to all of it.
+  private static func prefixes(of path: String) -> [[Substring]] {
+    let steps = path.fields(at: "/")
+    return (0...steps.count).map { Array(steps.prefix($0)) }
   }
 }

@@ -7,12 +7,15 @@ internal import Syntax
 package struct Fingerprints {
   private let files: FileTexts
   private let root: SourceRoot
+  private let hashesSecrets: Bool
   private var occurrenceCounts: [String: Int] = [:]
 
   /// A legacy fingerprint hashes the message without this suffix.
   private static let legacySuffix = ", if these are all"
 
-  package init(_ files: FileTexts, root: SourceRoot) {
+  /// `hashesSecrets` gives the fingerprints that older baselines have for lines with a secret. Never print those.
+  package init(_ files: FileTexts, root: SourceRoot, hashesSecrets: Bool = false) {
+    self.hashesSecrets = hashesSecrets
     self.files = files
     self.root = root
   }
@@ -64,11 +67,14 @@ package struct Fingerprints {
     return root.relative(path) ?? path
   }
 
-  /// Returns the source line that a span starts on, without whitespace.
+  /// Returns the source line that a span starts on, without whitespace and secrets.
   private func line(of span: Span) -> String {
     let lines = files.lines(span.file)
     let range = lines.range(ofLine: lines.position(of: Int(span.start)).line)
-    return String((files.file(span.file)?.text(range) ?? "").filter { $0 != " " && $0 != "\t" })
+    let text =
+      hashesSecrets
+      ? files.file(span.file)?.text(range) ?? "" : files.maskedText(range, of: span.file)
+    return text.filter { $0 != " " && $0 != "\t" }
   }
 
   private mutating func uniqueFingerprint(_ content: String) -> String {

@@ -1,5 +1,5 @@
 # Checks the control plane on every change, and reports regressions in pull requests.
-# haplan's GitHub Action is shorter, and needs no release files: see docs/ci.md in haplan's repository.
+# haplan's GitHub Action is shorter: see docs/ci.md in haplan's repository.
 name: haplan
 on:
   pull_request:
@@ -12,29 +12,65 @@ permissions:
 jobs:
   haplan:
     runs-on: ubuntu-latest
+    container: swift:6.3.1
     env:
-      # The URL of the directory with the release files.
+      # haplan's Git URL and #COMMIT, or the URL of a directory with its release files.
       HAPLAN_RELEASE: ${{ vars.HAPLAN_RELEASE }}
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
+      - name: Prepare the container
+        run: |
+          command -v jq > /dev/null && command -v curl > /dev/null ||
+            { apt-get update -q && apt-get install -y -q curl jq; }
+          git config --global --add safe.directory "$PWD"
+      - uses: actions/cache/restore@v5
+        id: cache
+        with:
+          path: ${{ runner.temp }}/haplan
+          key: haplan-swift:6.3.1-${{ runner.arch }}-${{ env.HAPLAN_RELEASE }}
       - name: Install haplan
         id: install
         run: |
           cd "$RUNNER_TEMP"
+          mkdir -p haplan
           if [ -z "${HAPLAN_RELEASE:-}" ]; then
             echo "Set the repository variable HAPLAN_RELEASE (Settings > Secrets and variables > Actions)" >&2
-            echo "to the URL of the directory with haplan-0.1.0-linux-amd64.tar.gz and checksums.txt." >&2
+            echo "to haplan's Git URL (URL.git#COMMIT), or the URL of a directory with its release files." >&2
             exit 2
           fi
-          case "$(uname -m)" in x86_64) arch=amd64 ;; *) arch=arm64 ;; esac
-          name="haplan-0.1.0-linux-$arch"
-          curl -fsSLO "${HAPLAN_RELEASE%/}/$name.tar.gz"
-          curl -fsSLO "${HAPLAN_RELEASE%/}/checksums.txt"
-          grep " $name.tar.gz\$" checksums.txt | sha256sum --check
-          tar xzf "$name.tar.gz"
-          echo "$PWD/$name" >> "$GITHUB_PATH"
+          case "$HAPLAN_RELEASE" in
+            *.git | *#*)
+              bin="$RUNNER_TEMP/haplan/$(echo "$HAPLAN_RELEASE swift:6.3.1 $(uname -m)" | sha256sum | cut -c-16)"
+              if [ ! -x "$bin/haplan" ]; then
+                git clone -q "${HAPLAN_RELEASE%#*}" source
+                case "$HAPLAN_RELEASE" in *#*) git -C source checkout -q "${HAPLAN_RELEASE##*#}" ;; esac
+                source/bin/haplan --version
+                rm -rf "$RUNNER_TEMP/haplan"
+                mkdir -p "$bin"
+                cp source/.build/haplan "$bin"
+              fi
+              # A fresh image lacks the library that a cached binary needs.
+              "$bin/haplan" --version || { apt-get update -q && apt-get install -y -q libyaml-0-2; }
+              ;;
+            *)
+              case "$(uname -m)" in x86_64) arch=amd64 ;; *) arch=arm64 ;; esac
+              name="haplan-0.1.0-linux-$arch"
+              curl -fsSLO "${HAPLAN_RELEASE%/}/$name.tar.gz"
+              curl -fsSLO "${HAPLAN_RELEASE%/}/checksums.txt"
+              grep " $name.tar.gz\$" checksums.txt | sha256sum --check
+              tar xzf "$name.tar.gz"
+              bin="$PWD/$name"
+              ;;
+          esac
+          echo "$bin" >> "$GITHUB_PATH"
+      # Saving now keeps the binary even if the check fails.
+      - uses: actions/cache/save@v5
+        if: steps.cache.outputs.cache-hit != 'true'
+        with:
+          path: ${{ runner.temp }}/haplan
+          key: haplan-swift:6.3.1-${{ runner.arch }}-${{ env.HAPLAN_RELEASE }}
       - name: Check
         run: |
           # For a pull request, the next step writes the summary.
