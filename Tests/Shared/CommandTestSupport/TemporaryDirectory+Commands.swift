@@ -26,3 +26,14 @@ extension TemporaryDirectory {
     }
   }
 }
+
+extension String {
+  /// Returns the block of YAML that `check` prints for the user to paste, without its indentation.
+  package func yamlBlock(startingWith key: String) -> String? {
+    let lines = split(separator: "\n", omittingEmptySubsequences: false).drop {
+      !$0.drop { $0 == " " }.hasPrefix(key)
+    }
+    guard let indentation = lines.first?.prefix(while: { $0 == " " }) else { return nil }
+    return lines.prefix { $0.hasPrefix(indentation) }.map { $0.dropFirst(indentation.count) + "\n" }.joined()
+  }
+}

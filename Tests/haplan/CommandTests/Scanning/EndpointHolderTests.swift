@@ -53,8 +53,8 @@ import Testing
     #expect(before.contains("? tern:"))
     #expect(before.contains("Next \(path):\(line) may define the API's VIP, 10.61.0.5"))
 
-    let declaration = try #require(before.firstMatch(of: /`(clusters: [^`]+)`/)).1
-    try directory.write(".haplan.yaml", declaration + "\n")
+    let screen = try directory.haplan("check .").stdout
+    try directory.write(".haplan.yaml", try #require(screen.yamlBlock(startingWith: "clusters:")))
     let after = try output(["check", "."], in: directory)
     #expect(after.contains("tern: survives the loss of any 1 machine"))
     #expect(!after.contains("? tern:") && !after.contains("may define"))
