@@ -14,6 +14,13 @@ import Testing
     "[k3s_servers]\n" + (1...count).map { "m\($0) ansible_host=10.0.0.\($0)\n" }.joined()
   }
 
+  @Test func `a script's list of Flux controllers is not a control plane`() throws {
+    let script =
+      "controllers=(source-controller helm-controller image-controller)\nkubectl get pods\n"
+    let result = try TemporaryDirectory(files: ["flux.sh": script]).haplan("check .")
+    #expect(result.stderr.contains("no control-plane config found"), "\(result)")
+  }
+
   @Test func `a lab takes one line`() throws {
     let (short, verbose) = try screens([
       "dev/hosts.ini": Self.inventory(1), "examples/hosts.ini": Self.inventory(3),

@@ -51,8 +51,10 @@ package enum ShellListFormat: Format {
       }
       guard let name = open else { continue }
       // In `MASTERS=(ash elm oak)`, every word is a host, with or without a number.
+      // A list of controllers more often has programs, such as those of Flux.
       let hasOnlyNames =
-        isArray && name.hasSuffix("s") && file.text(line).contains(/=\([\w\s"'-]+\)/)
+        isArray && name.hasSuffix("s") && !name.hasSubstring("controller")
+        && file.text(line).contains(/=\([\w\s"'-]+\)/)
       let rows = words.compactMap { row($0, of: name, hasOnlyNames: hasOnlyNames, file) }
       if let list = lists.firstIndex(where: { $0.name == name }) {
         lists[list].rows += rows
