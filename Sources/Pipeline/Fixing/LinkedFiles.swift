@@ -16,7 +16,8 @@ struct LinkedFiles {
     for files in sameSize where files.count > 1 && files.contains(where: { used.contains($0.id) }) {
       for group in files.grouped(by: { System.realPath($0.path) ?? $0.path }) where group.count > 1
       {
-        for file in group { groups[file.id] = group.map(\.id) }
+        // A file that was read twice under one path must not get an edit twice.
+        for file in group { groups[file.id] = ([file] + group).uniqued(by: \.path).map(\.id) }
       }
     }
   }

@@ -251,11 +251,13 @@ import Testing
     Row(
       "an installer's single node", ["hosts.ini": "[kube_control_plane]\nm1\n[etcd]\nm1\n"],
       exits: 0, says: "is a lab"),
-    Row("an unknown count", kubeadm(overlap), exits: 0, says: "Profile lab"),
+    Row("an unknown count", kubeadm(overlap), flags: "-v", exits: 0, says: "Profile lab"),
     Row(
       "an unknown count with an endpoint", kubeadm(endpoint, overlap), exits: 1,
       says: "error[leader-elect-overlap-possible]"),
-    Row("a first server", [k3sPath: k3s + "cluster-init: true\n"], exits: 0, says: "Profile lab"),
+    Row(
+      "a first server", [k3sPath: k3s + "cluster-init: true\n"], flags: "-v", exits: 0,
+      says: "Profile lab"),
     Row(
       "a joining server", [k3sPath: k3s + "server: https://10.0.0.1:6443\n"], exits: 1,
       says: "error[leader-elect-overlap-possible]"),

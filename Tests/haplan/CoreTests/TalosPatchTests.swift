@@ -4,6 +4,18 @@ import Testing
 
 /// A Talos node's config is the base, the shared patches and its own, however the patches arrive.
 @Suite struct TalosPatchTests {
+  @Test func `each node may have a directory of patches`() throws {
+    var files = ["cp1", "cp2", "cp3"].reduce(into: [String: String]()) {
+      $0["nodes/\($1)/network.yaml"] = "machine:\n  network:\n    hostname: \($1)\n"
+    }
+    files["nodes/cp2/lease.yaml"] =
+      "[{op: add, path: /cluster/scheduler/extraArgs, value: {leader-elect-lease-duration: 5s}}]\n"
+
+    let text = try TemporaryDirectory(files: files).haplan("check .").stdout
+    #expect(
+      text.contains("3 control-plane nodes") && text.contains("kube-scheduler on cp2: lease 5s"),
+      "\(text)")
+  }
   @Test func `a script's lists give the roles, and the directory gives the name`() throws {
     var files = ["odin", "thor", "loki"].reduce(into: [String: String]()) {
       $0["asgard/nodes/\($1).yaml"] = "machine:\n  network:\n    hostname: \($1)\n"

@@ -23,7 +23,6 @@ package struct TalosDirectory {
   }
 
   private static let maxFilesPerDirectory = 128
-  /// The directories that only sort one cluster's patches.
   private static let partNames: Set = [
     "patches", "patch", "nodes", "node", "hosts", "machines", "common", "all", "global", "shared",
     "controlplane",
@@ -40,7 +39,7 @@ package struct TalosDirectory {
   package init?(around file: SourceFile, _ input: FormatInput) {
     let directories = PathName.ancestorDirectories(from: PathName.directory(of: file.path) ?? ".")
     let root =
-      directories.prefix(3).first { !Self.partNames.contains(PathName.base($0)) } ?? directories[0]
+      directories.prefix(4).first { !Self.isPart($0) } ?? directories[0]
     guard !Self.hasListingTool(in: root, input),
       !Self.hasListingTool(in: PathName.normalized(root + "/.."), input)
     else { return nil }
@@ -59,6 +58,13 @@ package struct TalosDirectory {
         !known.contains($0.file.id) && !$0.isConfig && $0.hostname == nil && $0.address == nil
       } + shared
     shared = shared.filter(isForControlPlane)
+  }
+
+  /// Returns whether a directory only sorts one cluster's patches, as `patches` and `nodes/cp1` do.
+  private static func isPart(_ directory: String) -> Bool {
+    let parent = PathName.base(PathName.directory(of: directory) ?? "")
+    return partNames.contains(PathName.base(directory))
+      || ["nodes", "hosts", "machines"].contains(parent)
   }
 
   private static func hasListingTool(in directory: String, _ input: FormatInput) -> Bool {
@@ -80,7 +86,7 @@ package struct TalosDirectory {
     .compactMap { input.peek(PathName.normalized("\(directory)/\($0)")) }.filter {
       $0.bytes.count < 1 << 18
     }
-    let below = depth == 0 ? [] : entries.directories.filter(partNames.contains)
+    let below = depth == 0 ? [] : entries.directories.filter { isPart("\(directory)/\($0)") }
     return own.compactMap(TalosFile.init)
       + below.flatMap {
         files(in: PathName.normalized("\(directory)/\($0)"), input, depth: depth - 1)
@@ -96,7 +102,9 @@ package struct TalosDirectory {
       let owner = machines.firstIndex { machine in
         if let hostname = file.hostname { return machine.name.value == hostname.value }
         return machine.name.value.prefix { $0 != "." } == file.stem
+          || machine.name.value == file.directoryName
           || machine.files[0].stem == file.stem
+            && machine.files[0].directoryName != machine.name.value
           || file.address != nil && file.address?.value == machine.address?.value
       }
       let isOwnConfig =
@@ -134,9 +142,11 @@ package struct TalosDirectory {
   /// The control-plane nodes that exist only as patches. There are none if a node has a complete config.
   var patchedNodes: [Machine] {
     let hasNodeConfig = controlPlaneConfigs.count > (base == nil ? 0 : 1)
-    // One patch without a role is too little to call a cluster.
-    let isStrayPatch = base == nil && machines.count == 1 && machines[0].statedRole == nil
-    return hasNodeConfig || isStrayPatch ? [] : machines.filter(\.isControlPlane)
+    // One patch without a role is too little to call a cluster. One with a type is read as a machine's config.
+    let isLonePatch =
+      base == nil && machines.count == 1
+      && (machines[0].statedRole == nil || machines[0].files[0].hasControlPlaneType != nil)
+    return hasNodeConfig || isLonePatch ? [] : machines.filter(\.isControlPlane)
   }
 
   /// The file whose result has the cluster of `patchedNodes`.

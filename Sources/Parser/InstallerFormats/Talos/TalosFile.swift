@@ -35,6 +35,8 @@ struct TalosFile {
     stem = Self.stem(of: file)
   }
 
+  var directoryName: String { PathName.base(PathName.directory(of: file.path) ?? "") }
+
   /// Whether the file is a complete config, as talosctl generates it.
   var isConfig: Bool { patch.documents.contains { $0["kind"] == nil && $0["version"] != nil } }
 
@@ -87,10 +89,7 @@ struct TalosFile {
 
   /// Whether the file, its directory or its host is named after the control plane, or else after the workers.
   var hasControlPlaneName: Bool? {
-    let names = [
-      hostname?.value ?? "", stem, PathName.base(PathName.directory(of: file.path) ?? ""),
-    ]
-    return names.firstResult(Self.isControlPlane)
+    [hostname?.value ?? "", stem, directoryName].firstResult(Self.isControlPlane)
   }
 
   /// Returns whether a name mentions the control plane, or else the workers.

@@ -40,7 +40,7 @@ package struct TalosPatch {
   ) {
     let facts = FactReader(FormatInput(parsing: file), isRunnable: false)
     facts.substitutions = substitutions
-    let parsed = text.map { YAMLParser.parse($0, in: file) } ?? facts.input.documents
+    let parsed = text.map { YAMLParser.parse($0, in: file) } ?? YAMLParser.parse(file)
     let roots = parsed.documents.map(\.root)
 
     let shortPath = file.path.fields(at: "/").suffix(2).joined(separator: "/")

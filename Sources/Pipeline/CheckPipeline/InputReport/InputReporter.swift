@@ -126,11 +126,11 @@ package enum InputReporter {
       input.notUnderstood +=
         part.stated.marks.compactMap(notUnderstood) + part.flagSets.flatMap(unknownFlags)
     }
-    input.notUnderstood +=
-      (read.notes + [read.nearMiss.map { "another document \($0)" }].compactMap(\.self)).map {
-        note in
-        .init(about: "file", fact: "note", message: note, hint: nil, span: nil)
-      }
+    let otherDocument = parts.isEmpty ? nil : read.nearMiss.map { "another document \($0)" }
+    input.notUnderstood += (read.notes + [otherDocument].compactMap(\.self)).map {
+      note in
+      .init(about: "file", fact: "note", message: note, hint: nil, span: nil)
+    }
     (input.facts, input.missing) = (input.facts.uniqued, input.missing.uniqued)
     var places: Set<Span> = []
     input.notUnderstood = input.notUnderstood.filter { entry in

@@ -65,11 +65,11 @@ import Testing
     throws
   {
     let config = "version: v1alpha1\nmachine: {type: controlplane}\ncluster: {clusterName: shop}\n"
-    func unread(_ patch: String) throws -> [String] {
-      try Self.check([("controlplane.yaml", config), ("patches/a.yaml", patch)]).unread
+    func broken(_ patch: String) throws -> [String] {
+      try Self.check([("controlplane.yaml", config), ("patches/a.yaml", patch)]).broken
     }
-    #expect(try unread(Self.brokenPatch).count == 1)
-    #expect(try unread(Self.brokenPatch.replacing("scheduler", with: "coreDNS")).isEmpty)
+    #expect(try broken(Self.brokenPatch) == ["patches/a.yaml"])
+    #expect(try broken(Self.brokenPatch.replacing("scheduler", with: "coreDNS")).isEmpty)
   }
 
   // MARK: Manifests

@@ -41,7 +41,10 @@ import Testing
         case .accepted:
           #expect(lastLine.contains(" is accepted"), item.comment)
           #expect(!report.suppressed.isEmpty || report.changesRules, item.comment)
-        case .guess: #expect(lastLine.contains("rests on a guess: to confirm"), item.comment)
+        case .guess:
+          #expect(lastLine.contains("rests on a guess"), item.comment)
+          // A scan prints the step below the cluster's headline.
+          #expect(String(decoding: text, as: UTF8.self).contains("to confirm"), item.comment)
         }
       }
     }

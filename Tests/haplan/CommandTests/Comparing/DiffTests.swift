@@ -49,7 +49,7 @@ import Testing
       markdown.stdout.contains("### prod (worse)") && markdown.stdout.contains("but not of zone a"))
     let same = try Haplan.run(["diff", "old.yaml", "old.yaml"], cwd: directory.url)
     #expect(same.status == 0)
-    #expect(same.stdout == "passed: no regressions\n")
+    #expect(same.stdout == "passed: 1 cluster unchanged\n")
   }
 
   @Test func `removing a control-plane node is worse when etcd is not described`() throws {
@@ -107,7 +107,7 @@ import Testing
     let verdict = try #require(cluster["verdict"] as? [String: String])
     #expect(verdict["before"] == verdict["after"])
     #expect(cluster["change"] as? String == "changed")
-    let text = try Haplan.run(["diff", "old", "new"], cwd: directory.url).stdout
+    let text = try Haplan.run(["diff", "-v", "old", "new"], cwd: directory.url).stdout
     let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains(expected), "\(text)")
   }
@@ -143,7 +143,7 @@ import Testing
       try directory.write("\(side)/twin/y.yaml", Self.before)
     }
     let same = try Haplan.run(["diff", "old", "new"], cwd: directory.url)
-    #expect(same.stdout == "passed: 3 clusters unchanged\n")
+    #expect(same.stdout == "passed: no regressions\n")
     try directory.write("new/twin/y.yaml", Self.after)
     try directory.write("new/b.yaml", Specs.twoMembers)
     try FileManager.default.removeItem(at: directory.file("new/a.yaml"))

@@ -72,9 +72,7 @@ import Testing
       cannot compare vms.tf, which may decide the control plane:
         2 - count = 3
         2 + count = 2
-
       shop: vms.tf changed; not guarded
-
       If this is harmless, add `# haplan: ignore[regression] REASON` above that line.
       failed: 1 change could not be compared
 

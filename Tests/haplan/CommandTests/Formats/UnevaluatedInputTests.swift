@@ -59,12 +59,14 @@ import Testing
   }
 
   @Test func `a learner beside the only voting member is named`() throws {
-    let output = try check([
+    let directory = try TemporaryDirectory(files: [
       "members.txt": """
       1a2b3c4d5e6f7a81, started, oak-a, https://10.3.0.1:2380, https://10.3.0.1:2379, false
       2a2b3c4d5e6f7a82, started, oak-b, https://10.3.0.2:2380, https://10.3.0.2:2379, true
+
       """
     ])
+    let output = try directory.haplan("check members.txt").stdout
     #expect(output.contains("oak-b is still a learner"))
     #expect(output.contains("etcdctl member promote 2a2b3c4d5e6f7a82"))
   }

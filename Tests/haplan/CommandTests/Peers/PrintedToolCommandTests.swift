@@ -55,25 +55,23 @@ struct PrintedToolCommandTests {
   }
 
   @Test(.requires("talosctl"), arguments: ["v1.11", "v1.12"])
-  func `talosctl patches each control-plane node, and no worker`(version: String) throws {
+  func `the patches of talosctl's configs need no command`(version: String) throws {
     try writeTalos(version: version, zones: ["a", "a", "b"])
-    let output = try followAdvice()
+    let output = try run("haplan check .")
     #expect(output.contains("lab: survives the loss of any 1 machine, but not of zone a"))
-    #expect(output.contains("(a: 2, b: 1)"))
+    #expect(output.contains("(a: 2, b: 1)") && !output.contains("| haplan check -"))
   }
 
-  @Test(.requires("talosctl")) func `a patch that talosctl rejects gives no verdict`() throws {
+  @Test(.requires("talosctl")) func `an unknown key in a patch is reported`() throws {
     try writeTalos(zones: ["a", "b"])
-    try directory.write("patches/cp3.yaml", "machine: {network: {hostname: cp3}, bogus: 1}\n")
-    let output = try followAdvice()
-    #expect(output.contains("bogus") && !output.contains("lab:"))
+    try directory.write("patches/cp3.yaml", "machine: {network: {hostname: cp3, bogus: 1}}\n")
+    #expect(try run("haplan check .").contains("`bogus`"))
   }
 
-  @Test(.requires("talosctl")) func `without clear roles, the needed output is named`() throws {
+  @Test(.requires("talosctl")) func `the patches give the answer of the patched configs`() throws {
     try writeTalos(zones: ["a", "b", "c"], workerPrefix: "nuc")
-    let advice = try run("haplan check .")
-    #expect(advice.contains("pass the patched machine config of each control-plane node"))
-    #expect(!advice.contains("talosctl machineconfig"))
+    #expect(
+      try run("haplan check .").contains("lab: survives the loss of any 1 machine or any 1 zone"))
 
     // talhelper and topf also write one such file for each node.
     try run(

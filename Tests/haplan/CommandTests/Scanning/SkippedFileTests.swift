@@ -16,7 +16,7 @@ import Testing
 
     """
 
-  @Test func `files that cannot matter share one line, and -v and inputs list them`() throws {
+  @Test func `only -v and inputs list the files that cannot matter`() throws {
     let skipped = ["examples/small/hosts.ini", "examples/large/hosts.ini", "testdata"]
     let directory = try TemporaryDirectory(files: [
       "inventory/hosts.ini": Self.inventory, skipped[0]: "[kube_control_plane]\na\n",
@@ -24,9 +24,7 @@ import Testing
     ])
 
     let result = try directory.haplan("check .")
-    #expect(
-      result.stderr.inOneLine
-        == "haplan: skipped 2 files and 1 directory (test data, examples); -v lists them")
+    #expect(result.stderr == "")
     #expect(!skipped.contains(where: result.stdout.contains), "\(result)")
     #expect(skipped.allSatisfy(try directory.haplan("check -v .").stderr.contains))
     #expect(skipped.allSatisfy(try directory.haplan("inputs .").stdout.contains))
@@ -122,7 +120,8 @@ import Testing
       "ci/values.yaml": Self.helmValues,
     ])
     #expect(try directory.haplan("check nodes").status == 2)
-    #expect(try directory.haplan("check ci/values.yaml").status == 2)
+    #expect(
+      try directory.haplan("check ci/values.yaml").stdout.contains("error[no-cluster-checked]"))
   }
 
   @Test func `a note about other distributions is left out if the installer is known`() throws {

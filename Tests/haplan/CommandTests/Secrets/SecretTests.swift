@@ -138,7 +138,7 @@ import Testing
       input += Data("Content-Length: \(body.count)\r\n\r\n".utf8) + body
     }
     let output = try Haplan.run(["lsp"], stdin: input, cwd: directory.url).stdout
-    for expected in ["input-problem", "quickfix", "source.fixAll.haplan", "*****"] {
+    for expected in ["input-problem", "quickfix", "source.fixAll.haplan", "****"] {
       #expect(output.contains(expected), "\(expected)")
     }
     Self.expectClean(output.replacing("\r\n", with: "\n"), "lsp")

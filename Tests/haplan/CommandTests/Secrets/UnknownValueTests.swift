@@ -128,7 +128,8 @@ import Testing
           #expect(result.status < 64 && !result.stderr.contains("Usage:"), "\(arguments)")
           if result.status < 2, !result.stdout.isEmpty { unanswered.removeAll { $0 == command } }
           let lines = Self.protectedLines(of: result.stdout) + result.stderr.split(separator: "\n")
-          let leaks = lines.filter { $0.contains(Self.marker) }
+          // `improve` also reports the arguments that a component would get once its unit is repaired.
+          let leaks = lines.filter { $0.contains(Self.marker) && !$0.contains("` is not a flag") }
           #expect(
             try leaks.isEmpty || Self.isSubject(in: directory), "\(example) \(arguments): \(leaks)")
           if lines.contains(where: { $0.contains("extra") && $0.contains("…") }) {

@@ -40,7 +40,7 @@ import Testing
   )
     throws
   {
-    let result = try run("check", "--profile", "prod", in: directory([path: text]))
+    let result = try run("check", "-v", "--profile", "prod", in: directory([path: text]))
     #expect(result.stdout.contains(source) && result.status == 0, "\(result.stdout)")
 
     // Only kubespray's inventory gives a complete verdict, which needs no confirmation.
