@@ -36,7 +36,7 @@ extension Summary {
   /// Returns the block for a terminal, one string per line.
   package func text(name: String, on terminal: Terminal) -> [String] {
     let steps =
-      confirmation.map { [$0.terminalLine($0.textWithLine)] }
+      confirmation.map { [$0.terminalLine("to confirm the guess, \($0.textWithLine)")] }
       ?? next.map { $0.terminalLine($0.text) }
     var summary = self
     summary.next = []

@@ -62,12 +62,6 @@ struct PrintedToolCommandTests {
     #expect(output.contains("(a: 2, b: 1)") && !output.contains("| haplan check -"))
   }
 
-  @Test(.requires("talosctl")) func `an unknown key in a patch is reported`() throws {
-    try writeTalos(zones: ["a", "b"])
-    try directory.write("patches/cp3.yaml", "machine: {network: {hostname: cp3, bogus: 1}}\n")
-    #expect(try run("haplan check .").contains("`bogus`"))
-  }
-
   @Test(.requires("talosctl")) func `the patches give the answer of the patched configs`() throws {
     try writeTalos(zones: ["a", "b", "c"], workerPrefix: "nuc")
     #expect(

@@ -44,7 +44,8 @@ import Testing
     #expect(result.stdout.contains(source) && result.status == 0, "\(result.stdout)")
 
     // Only kubespray's inventory gives a complete verdict, which needs no confirmation.
-    let asks = result.stdout.contains(/Next +run `haplan init --clusters`, then set `/)
+    let screen = try run("check", "--profile", "prod", in: directory([path: text])).stdout
+    let asks = screen.contains(/Next .*\.haplan\.yaml/)
     #expect(asks == (text != Self.kubespray))
   }
 
