@@ -131,7 +131,6 @@ package enum PathClassifier {
     "setup", "metal", "gitops", "flux", "argocd", "apps", "manifests", "scripts", "script", "bin",
     "hack", "tools", "lib", "ops", "ci", "files", "templates", "config", "configs", "conf", "etc",
     "lb", "loadbalancer", "balancer", "haproxy", "nginx", "keepalived", "vip", "etcd", "systemd",
-    "patches",
   ]
   /// Whether a directory sorts files by tool or by kind, as `terraform` and `01-ansible` do.
   static func isLayoutDirectory(_ name: String) -> Bool {

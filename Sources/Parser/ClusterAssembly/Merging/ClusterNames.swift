@@ -34,14 +34,25 @@ enum ClusterNames {
     if let stated { return stated }
     if !isFormer, let directory = ownDirectory(of: candidate) { return directory }
 
-    // The file of a cluster that consists of Talos patches is that of its first node.
+    if documents[0].part.format == .talos, documents[0].part.isWhole, !isFormer {
+      return directoryOfPatches(candidate.path)
+    }
+
     let isGeneric =
-      documents[0].part.format == .talos && documents[0].part.isWhole
-      || PathClassifier.isMachineCollection(candidate.name)
+      PathClassifier.isMachineCollection(candidate.name)
       || documents[0].part.format == .terraform && PathClassifier.isLayoutDirectory(candidate.name)
     guard isGeneric, !isFormer else { return candidate.name }
-    return PathClassifier.environmentDirectory(ofFile: candidate.path)
-      ?? (documents[0].part.format == .talos ? "talos" : candidate.name)
+    return PathClassifier.environmentDirectory(ofFile: candidate.path) ?? candidate.name
+  }
+
+  /// Returns the name for a cluster of Talos patches, whose path is that of its first node's patch.
+  private static func directoryOfPatches(_ path: String) -> String {
+    let directories = path.fields(at: "/").dropLast().map(String.init).filter {
+      $0 != "." && $0 != ".."
+    }
+    let outer = directories.prefix { $0 != "patches" && $0 != "nodes" }
+    let root = (outer + [PathName.base(path)]).joined(separator: "/")
+    return PathClassifier.environmentDirectory(ofFile: root) ?? outer.last ?? "talos"
   }
 
   /// Returns the subdirectory with all of a cluster's files, if it stands for the cluster rather than for a
