@@ -72,7 +72,7 @@ package enum Manual {
         and the keys of `spec` at the top level, including `controlPlane`, `etcd` or `sources`. A valid \
         key means the same either way. With the header, `apiVersion`, `kind` and `spec` are required, \
         and an unknown key is an error. Without it, haplan \
-        [corrects likely typos](descriptions.md#slips-in-a-spec) and reads the remaining keys as a \
+        corrects likely typos and reads the remaining keys as a \
         [description](descriptions.md), which is a cluster in your own words.
         """), "", "## Examples",
     ] + forms + [

@@ -102,14 +102,14 @@ import Testing
     #expect(text.contains("endpoint 172.16.4.100:6443") == counts)
   }
 
-  @Test func `a vendored kubespray's own files are skipped with a notice`() throws {
+  @Test func `a vendored kubespray's own files are skipped`() throws {
     let result = try Files.run(on: [
       "spray/cluster.yml": "- import_playbook: playbooks/cluster.yml\n",
       "spray/roles/kubespray_defaults/defaults/main.yml": "a: b\n",
       "spray/contrib/kubeadm.yaml": Files.kubeadm(),
       "spray/inventory/prod/hosts.ini": Files.inventory(group: "kube_control_plane"),
     ])
-    #expect(result.stderr.contains("skipped 2 directories; -v lists them"))
+    #expect(result.stderr == "")
     #expect(result.stdout.contains("prod: survives") && result.stdout.contains("in 1 file"))
   }
 
@@ -284,11 +284,13 @@ import Testing
   }
 
   @Test(arguments: [
-    ("/cluster/etcd/extraArgs", true), ("/cluster/apiServer", true), ("/cluster/proxy", false),
+    (
+      "{op: add, path: /cluster/etcd/extraArgs, value: {election-timeout: '200'}}",
+      "etcd-election-heartbeat-ratio"
+    ),
+    ("{op: move, from: /cluster/proxy, path: /cluster/apiServer}", "which cannot be evaluated"),
   ])
-  func `a Talos JSON patch is reported if it may change a setting that haplan reads`(
-    path: String, isReported: Bool
-  ) throws {
+  func `a Talos JSON patch is applied, or else named`(operation: String, expected: String) throws {
     let config = """
       clusterName: site
       talosVersion: v1.10.3
@@ -296,10 +298,10 @@ import Testing
       nodes: [{hostname: k1, ipAddress: 172.16.4.1, controlPlane: true, installDisk: /dev/sda}]
       patches:
         - |-
-          - {op: add, path: \(path), value: {}}
+          - \(operation)
       """
     let report = try Files.run(["check", "-o", "json"], on: ["talconfig.yaml": config]).stdout
-    #expect(report.contains("the effect of a JSON patch") == isReported)
+    #expect(report.contains(expected), "\(report)")
   }
 
   @Test(arguments: [("v1.33.2", false), ("v1.34.2", true)])
