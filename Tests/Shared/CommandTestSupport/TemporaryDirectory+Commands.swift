@@ -34,6 +34,7 @@ extension String {
       !$0.drop { $0 == " " }.hasPrefix(key)
     }
     guard let indentation = lines.first?.prefix(while: { $0 == " " }) else { return nil }
-    return lines.prefix { $0.hasPrefix(indentation) }.map { $0.dropFirst(indentation.count) + "\n" }.joined()
+    return lines.prefix { $0.hasPrefix(indentation) }.map { $0.dropFirst(indentation.count) + "\n" }
+      .joined()
   }
 }
