@@ -104,7 +104,7 @@ import Testing
         "clusters/dev/config.yaml": k3s,
         "clusters/prod/cluster.yaml": "name: prod\nmasters: 3\netcd: stacked\n",
       ],
-      exits: 0, says: "? dev (lab): "),
+      exits: 0, says: "? dev: "),
   ])
   func `one node is a lab unless its name says production`(row: Row) throws { try row.check() }
 

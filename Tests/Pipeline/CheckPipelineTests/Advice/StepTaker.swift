@@ -118,7 +118,7 @@ struct StepTaker {
             switch setting {
             case .leaderElection: "true"
             // The lease that `UnreadSettingLawTests` plants.
-            case .lease: "120s"
+            case .lease: "150s"
             case .renewDeadline: "10s"
             case .retryPeriod: "2s"
             case .etcdServers: "'\(urls.joined(separator: ","))'"

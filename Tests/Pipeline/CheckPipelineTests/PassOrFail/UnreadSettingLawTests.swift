@@ -13,15 +13,15 @@ import Testing
       tasks:
         - lineinfile:
             path: /etc/kubernetes/manifests/kube-scheduler.yaml
-            line: '    - --leader-elect-lease-duration=120s'
+            line: '    - --leader-elect-lease-duration=150s'
 
     """
   private static let script = """
     #!/bin/sh
-    sed -i '/- kube-controller-manager/a\\    - --leader-elect-lease-duration=120s' "$MANIFEST"
+    sed -i '/- kube-controller-manager/a\\    - --leader-elect-lease-duration=150s' "$MANIFEST"
 
     """
-  private static let key = "\ntuning:\n  scheduler:\n    leader-elect-lease-duration: 120s\n"
+  private static let key = "\ntuning:\n  scheduler:\n    leader-elect-lease-duration: 150s\n"
 
   private static var options: Options {
     var options = Options()
