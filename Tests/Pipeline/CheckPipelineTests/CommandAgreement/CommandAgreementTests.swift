@@ -36,10 +36,9 @@ import Testing
       .contains { $0.severity >= threshold }
   }
 
-  /// A cluster that meets its requirements in one zone is assumed to be there by design.
-  private func isInOneZoneByDesign(_ design: RandomDesign) throws -> Bool {
-    try design.zones.count == 1 && design.requirement != nil
-      && !missesRequirement(assess(design.spec).1)
+  /// The loss of a zone is no error if the requirements leave zones out, or if there are none and there is one zone.
+  private func mayDependOnZone(_ design: RandomDesign) -> Bool {
+    design.requirement.map { $0 != "1 zone" } ?? (design.zones.count == 1)
   }
 
   private func missesRequirement(_ assessment: Assessment) -> Bool {
@@ -86,7 +85,7 @@ import Testing
         [.machine, .domain("zone")].contains($0.failureClass)
       }
       #expect(Set(outages) == Set(points.map(\.name)), "\(design.spec)")
-      let accepted = try isInOneZoneByDesign(design) ? design.zones : []
+      let accepted = mayDependOnZone(design) ? design.zones : []
       #expect(
         outages.allSatisfy(accepted.contains) == (assessment.standing != .fatal), "\(design.spec)")
       let rows = ReviewGroup.machines(of: assessment.cluster).filter {
