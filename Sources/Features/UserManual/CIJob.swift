@@ -98,8 +98,9 @@ struct CIJob {
   private static let gitHubPreparation = """
     - name: Prepare the container
       run: |
-        command -v jq > /dev/null && command -v curl > /dev/null ||
-          { apt-get update -q && apt-get install -y -q curl jq; }
+        if ! command -v jq > /dev/null || ! command -v curl > /dev/null; then
+          apt-get update -q && apt-get install -y -q curl jq
+        fi
         git config --global --add safe.directory "$PWD"
     - uses: actions/cache/restore@v5
       id: cache

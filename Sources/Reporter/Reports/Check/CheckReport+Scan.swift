@@ -34,10 +34,10 @@ extension CheckReport {
       guard report.cluster.isFoundByScan else { return entry }
 
       var (name, summary) = entry
-      // Config that says nothing about a second node may be a part of a larger cluster.
-      let mayBeLarger = report.labReason == .noSecondNode
+      // The lines below an unknown verdict say what is missing.
+      let isKnown = summary.standing != .open && report.labReason != .noSecondNode
       let isPlainLab =
-        summary.lab != nil && !mayBeLarger && summary.rivals.isEmpty && summary.accepted.isEmpty
+        summary.lab != nil && isKnown && summary.rivals.isEmpty && summary.accepted.isEmpty
       if isPlainLab, !faulty.contains(name) { return ("\(name) (lab)", summary.headingOnly) }
 
       summary.shorten(forScanned: report.cluster)

@@ -22,8 +22,9 @@ jobs:
           fetch-depth: 0
       - name: Prepare the container
         run: |
-          command -v jq > /dev/null && command -v curl > /dev/null ||
-            { apt-get update -q && apt-get install -y -q curl jq; }
+          if ! command -v jq > /dev/null || ! command -v curl > /dev/null; then
+            apt-get update -q && apt-get install -y -q curl jq
+          fi
           git config --global --add safe.directory "$PWD"
       - uses: actions/cache/restore@v5
         id: cache
