@@ -79,7 +79,7 @@ import Testing
     let text = #"Ab3&long\"Secret99 `Ab3&long"Secr` kubernetes"#
     #expect(
       String(decoding: redactor.document(Array(text.utf8)), as: UTF8.self)
-        == "****************** `*************` kubernetes")
+        == "**** `****` kubernetes")
   }
 
   @Test func `a published edit leaves the secret in the file`() {

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Rules
 
 /// The short screen of a directory scan.
@@ -38,6 +39,7 @@ extension CheckReport {
       let isKnown = summary.standing != .open && report.labReason != .noSecondNode
       let isPlainLab =
         summary.lab != nil && isKnown && summary.rivals.isEmpty && summary.accepted.isEmpty
+        && summary.notChecked.isEmpty
       if isPlainLab, !faulty.contains(name) { return ("\(name) (lab)", summary.headingOnly) }
 
       summary.shorten(forScanned: report.cluster)

@@ -113,10 +113,10 @@ import Testing
     #expect(try check(beside: name, Data(Specs.twoMembers.utf8)).status == 1)
   }
 
-  @Test func `files that are skipped by name are reported`() throws {
+  @Test func `files that are skipped by name get no notice`() throws {
     let data = Data(Specs.twoMembers.utf8)
-    #expect(
-      try check(beside: "tests/pair.yaml", data).stderr.contains("skipped 1 directory (test data)"))
+    let result = try check(beside: "tests/pair.yaml", data)
+    #expect(result.status == 0 && result.stderr.isEmpty)
     #expect(try check(beside: "tests/values.yaml", Data("a: 1\n".utf8)).stderr.isEmpty)
   }
 
@@ -184,7 +184,7 @@ import Testing
     ("haproxy.cfg", "404: Not Found", "contains an HTTP 404 error message; skipped"),
     ("k0sctl.yaml", "\0GITCRYPT\0\u{1}", "is encrypted and must be decrypted first; skipped"),
     ("group_vars/hosts.yml", "$ANSIBLE_VAULT;1.1;AES256\n6161\n", ""),
-    ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", "skipped 1 file"),
+    ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", ""),
   ])
   func `skipped files are reported`(name: String, text: String, reason: String) throws {
     let result = try check(beside: name, Data(text.utf8))

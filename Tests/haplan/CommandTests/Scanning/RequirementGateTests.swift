@@ -99,8 +99,8 @@ import Testing
       "new/shop/cluster.yaml": Self.sound.replacing("3", with: "5"),
       "new/examples/hosts.ini": "[kube_control_plane]\na\n",
     ]
-    let growth = try run(["diff", "old", "new"], files)
-    #expect(growth.stderr.ranges(of: "skipped 1 file").count == 1, "\(growth)")
+    let growth = try run(["diff", "-v", "old", "new"], files)
+    #expect(growth.stderr.ranges(of: "examples/hosts.ini").count == 1, "\(growth)")
     #expect(growth.stdout.hasSuffix("\npassed: no regressions\n"))
     #expect(
       try run(["diff", "new", "old"], files).stdout.hasSuffix("\nfailed: 1 cluster got worse\n"))

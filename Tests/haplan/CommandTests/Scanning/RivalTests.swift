@@ -33,8 +33,8 @@ import Testing
     #expect(first.contains("? hosts: "), "\(first)")
     #expect(first.contains("unless the control plane is group \(rival)"), "\(first)")
 
-    let line = try #require(first.firstMatch(of: /add `(clusters: .*?)` to \.haplan\.yaml/)?.1)
-    try directory.write(".haplan.yaml", line + "\n")
+    let screen = try directory.haplan("check .").stdout
+    try directory.write(".haplan.yaml", try #require(screen.yamlBlock(startingWith: "clusters:")))
     let second = try directory.haplan("check .").stdout.inOneLine
     #expect(second.contains("Read as \(selected)") && !second.contains("unless"), "\(second)")
   }
@@ -45,7 +45,7 @@ import Testing
   ])
   func `other groups are no rivals`(group: String) throws {
     let output = try check(["hosts.ini": Self.inventory + group])
-    #expect(output.contains("x hosts: ") && !output.contains("unless"), "\(output)")
+    #expect(output.contains("x hosts (lab): ") && !output.contains("unless"), "\(output)")
   }
 
   private static func terraform(count: Int, network: String?) -> String {
