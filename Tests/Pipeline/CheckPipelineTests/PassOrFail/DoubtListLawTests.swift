@@ -52,7 +52,7 @@ import Testing
   )
   private static let takeover = "requirements: {controllerTakeover: 200s}\n"
   private static let tuning =
-    "#!/bin/sh\nsed -i '/- kube-scheduler/a\\    - --leader-elect-lease-duration=120s' \"$POD\"\n"
+    "#!/bin/sh\nsed -i '/- kube-scheduler/a\\    - --leader-elect-lease-duration=150s' \"$POD\"\n"
 
   static let doubtful: [Doubtful] = [
     Doubtful(

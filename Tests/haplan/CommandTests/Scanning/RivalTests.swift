@@ -35,7 +35,7 @@ import Testing
 
     let screen = try directory.haplan("check .").stdout
     try directory.write(".haplan.yaml", try #require(screen.yamlBlock(startingWith: "clusters:")))
-    let second = try directory.haplan("check .").stdout.inOneLine
+    let second = try directory.haplan("check -v .").stdout.inOneLine
     #expect(second.contains("Read as \(selected)") && !second.contains("unless"), "\(second)")
   }
 
