@@ -155,7 +155,7 @@ import Testing
           ".", ", control-planes: 3, flags: {scheduler: {leader-elect-lease-duration: 20s}}",
           goal: takeover),
       ],
-      edit: ("duration: 20s", "duration: 2m")),
+      edit: ("duration: 20s", "duration: 150s")),
     Doubtful(
       kind: "etcdProxy",
       files: [
