@@ -1,6 +1,6 @@
 /// Something that a line gives a control plane, and that a change to the line can take away.
 package struct TopologyStake: Sendable {
-  /// What is at stake.
+  /// The part of the control plane that a change to the line can take away.
   package enum Kind: Hashable, Sendable {
     case nodes, members, loadBalancers, backends
     /// The failure domains of one type.

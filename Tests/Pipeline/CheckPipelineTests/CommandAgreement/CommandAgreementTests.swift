@@ -36,7 +36,7 @@ import Testing
       .contains { $0.severity >= threshold }
   }
 
-  /// The loss of a zone is no error if the requirements leave zones out, or if there are none and there is one zone.
+  /// Returns whether `check` lets a design depend on a zone: its requirement omits zones, or it has one zone and no requirement.
   private func mayDependOnZone(_ design: RandomDesign) -> Bool {
     design.requirement.map { $0 != "1 zone" } ?? (design.zones.count == 1)
   }
