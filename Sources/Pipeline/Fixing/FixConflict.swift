@@ -155,6 +155,12 @@ struct FixConflict {
       places(of: $0, in: after)
     }
 
+    // A finding that the batch leaves alone may come to lie where a removed one was.
+    let fixed = Set(batch.flatMap(\.findings).map(\.span))
+    let untouched = places(of: before.findings.filter { !fixed.contains($0.span) }, in: before)
+      .map { key, places in (key, Set(places.map { $0.moved(by: positions[key.path]).range })) }
+    let untouchedRanges = Dictionary(uniqueKeysWithValues: untouched)
+
     // A prerequisite leaves its finding, which must then offer the next one.
     let (prerequisites, others) = (
       batch.filter(\.isPrerequisite), batch.filter { !$0.isPrerequisite }
@@ -171,7 +177,10 @@ struct FixConflict {
         let remaining = remainingByCluster[finding.cluster] ?? [:]
         let (key, place) = locate(finding, in: before)
         let movedPlace = place.moved(by: positions[key.path])
-        guard remaining[key, default: []].contains(where: movedPlace.matches) else { return nil }
+        let remains = remaining[key, default: []].contains {
+          movedPlace.matches($0) && untouchedRanges[key]?.contains($0.range) != true
+        }
+        guard remains else { return nil }
         return FixConflict(path: key.path, reason: "the fix would not resolve the finding")
       }
   }
