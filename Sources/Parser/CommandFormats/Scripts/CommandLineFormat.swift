@@ -6,10 +6,15 @@ internal import Syntax
 package enum CommandLineFormat: Format {
   /// A script or a code block that runs a supported program or writes its config.
   package static let scripts: Signature = .any(
-    .programs, InstallCommand.signature, EmbeddedFiles.signature)
+    InstallCommand.signature, EmbeddedFiles.signature, .commands)
+
+  /// A code block that runs a supported program, or that may write a file.
+  static let commands: Signature = .any(
+    InstallCommand.signature, .commands, .test { $0.contains(oneOf: "<<", "echo ", "printf ") })
 
   package static let signature: Signature = .any(
-    InstallCommand.signature, .all(.programs, .test { $0.looksLikeScript }), .commands,
+    InstallCommand.signature, .commands,
+    .all(.programs, EmbeddedFiles.signature, .test { $0.looksLikeScript }),
     .all(
       .any(EmbeddedFiles.signature, .key("kind")),
       .test { !hasDataExtension($0) && $0.looksLikeScript }))

@@ -79,7 +79,12 @@ struct ScriptReader {
       if part.format == .k3s { add(shown: part) } else { parts.append(part) }
     }
     if !whole.isEmpty { return }
-    readScript(text, isPage: true)
+    // A block that only shows a config is not a script.
+    if CommandLineFormat.commands.appears(in: text.bytes, formats: input.formats) {
+      readScript(text, isPage: true)
+    } else {
+      skippedBlocks.append(text)
+    }
     for text in printed { parts += documents.read(shown: text).parts }
   }
 
@@ -140,7 +145,9 @@ struct ScriptReader {
   /// Reads shell commands. `written` holds the files that exist before they run, such as
   /// cloud-init's `write_files`.
   mutating func readScript(_ text: MappedText, isPage: Bool, besides written: [WrittenFile] = []) {
-    for text in skippedBlocks { previousScript = ShellScript(text, after: previousScript) }
+    for text in skippedBlocks where text.bytes.contains("=") {
+      previousScript = ShellScript(text, after: previousScript)
+    }
     skippedBlocks = []
     let script = isPage ? ShellScript(text, after: previousScript) : ShellScript(text)
     previousScript = script
@@ -190,6 +197,11 @@ struct ScriptReader {
       let command = item.command
       files.host = item.host?.located.value
       installer.note(command)
+      let mayBeInstaller = item.source?.isPiped == true || !command.assignments.isEmpty
+      guard mayBeInstaller || command.words.contains(where: Signature.mayNameServer) else {
+        continue
+      }
+
       let server =
         item.isWrapper ? nil : K3sCommand(in: command, behind: item.source, installer: installer)
       // On a page, the next install command is usually for another machine.

@@ -69,7 +69,7 @@ struct ClaimResolver {
     if [.playbook, .inventory, .certificateRequest, .compose].contains(owner) { return false }
     if expectsDescription || !input.usesShortcuts { return true }
 
-    if owner != nil, !DescriptionFormat.mayOverrideOwner(input) { return false }
+    if let owner, !DescriptionFormat.mayOverride(owner, in: input) { return false }
     return !DescriptionFormat.hasOnlyUnknownKeys(input)
   }
 
@@ -247,9 +247,7 @@ struct ClaimResolver {
   private func overrides(_ owner: DocumentOwner, with claim: Claim, of group: [DescriptionReading])
     -> Bool
   {
-    // Ansible's variables may be the only list of the machines.
-    let isAnsibleVariables = owner == .ansibleDirectory || owner == .play
-    if isAnsibleVariables, group.contains(where: \.listsMachinesByRole) { return true }
+    if owner.holdsAnsibleVariables, group.contains(where: \.listsMachinesByRole) { return true }
 
     return isPassedExplicitly && claim.strength == .certain
   }

@@ -30,6 +30,12 @@ enum PasteCleanup {
     if input.isPage { return readConcatenatedObjects(text, whole: whole) ?? whole }
     // A manifest of an unrelated kind is not a paste.
     if !input.isPassedExplicitly, !whole.isRecognized, text.outline.isManifest { return whole }
+    // Nor is JSON that no format knows.
+    if !input.isPassedExplicitly, !whole.isRecognized, text.fileExtension == "json",
+      text.looksLikeJSON
+    {
+      return whole
+    }
     // Neither is a file with nothing but valid specs.
     if text.hasOnlySpecs, whole.isValid, LookalikeCharacters.indentation(in: text.file) == nil {
       return whole
@@ -122,10 +128,13 @@ enum PasteCleanup {
     return isBetter ? result : nil
   }
 
-  /// Rules out a script, whose commands only resemble a terminal session, and text that no format can read.
+  /// Rules out a script, whose commands only resemble a terminal session, a scanned template or source file,
+  /// and text that no format can read.
   private static func mayBeReadablePaste(_ input: FormatInput) -> Bool {
     let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
-    return !isScript && input.mayMatchAnyFormat
+    let isSource =
+      TemplateScan.isName(input.file.name) || ["tf", "toml"].contains(input.fileExtension)
+    return !isScript && (input.isPassedExplicitly || !isSource) && input.mayMatchAnyFormat
   }
 
   /// Returns whether a YAML or JSON file is evidently not a paste, which saves the slow search for

@@ -1,4 +1,4 @@
-internal import Syntax
+package import Syntax
 
 extension Signature {
   private static let componentNames = [
@@ -14,8 +14,8 @@ extension Signature {
   package static let servers = words(serverNames)
   /// The name of a server or of kubeadm.
   package static let programs = words(programNames)
-  /// The same, but not only in sentences. Changelogs and notes mention these programs too, and parsing
-  /// them as shell scripts is slow.
+  /// The same, but not only in sentences and in longer names. Changelogs, notes and paths mention these
+  /// programs too, and parsing them as shell scripts is slow.
   package static let commands = all(programs, test { $0.mayRunProgram })
 
   /// The words that follow a program's name in a command without flags.
@@ -23,22 +23,43 @@ extension Signature {
     "init", "join", "server", "agent", "install", "controller", "apiserver", "scheduler", "kube",
   ]
 
-  /// Returns whether a program's name appears outside a sentence.
+  /// The endings with which a program's name is still that of an installer, a unit or a config file.
+  private static let endings = ["up", ".io", "-server", ".service", "-wrapper", "2", "/config"]
+
+  /// Every name in `serverNames` contains one of these.
+  private static let serverStems: [StaticString] = [
+    "kube", "etcd", "k3s", "rke2", "k0s", "INSTALL_",
+  ]
+
+  /// Returns whether a word of a command may name a server or its installer.
+  package static func mayNameServer(_ word: Word) -> Bool {
+    serverStems.contains { word.text.bytes.contains($0) }
+  }
+
+  /// Returns whether a program's name appears outside a sentence, and not as part of another name.
   static func hasProgramOutsideProse(_ input: FormatInput) -> Bool {
     let bytes = input.file.bytes
     return programNames.filter { input.matches(words([$0])) }.contains { name in
       var place = 0
       while let start = ByteSearch.firstIndex(of: name, in: bytes, from: place) {
         place = start + name.utf8.count
-        if !continuesSentence(bytes[place...].prefix(maxLookahead).prefix { $0 != 0x0A }) {
-          return true
-        }
+        if !name.hasSuffix("_"), continuesName(bytes[place...]) { continue }
+
+        let limit = min(bytes.count, place + maxLookahead)
+        let end = bytes.firstOffset(in: place..<limit) { $0 == 0x0A } ?? limit
+        if !continuesSentence(bytes[place..<end]) { return true }
       }
       return false
     }
   }
 
   private static let maxLookahead = 400
+
+  /// Returns whether the text after a program's name makes it another name, as in `etcdctl` and `k3s.yaml`.
+  private static func continuesName(_ rest: ArraySlice<UInt8>) -> Bool {
+    guard let first = rest.first, first.isNamePart || first.isOne(of: "-./") else { return false }
+    return !endings.contains { rest.starts(with: $0.utf8) }
+  }
 
   /// Returns whether the rest of a line starts with punctuation or a plain word, and has no flag.
   private static func continuesSentence(_ rest: ArraySlice<UInt8>) -> Bool {

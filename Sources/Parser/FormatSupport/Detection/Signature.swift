@@ -99,8 +99,10 @@ extension FormatInput {
     if hasOnlySpecs { return false }
     let signature = signature()
     let hasCatalog = formats != NoFormats.self
+    // The check is slow, so only the law that turns the shortcuts off makes it.
     assert(
-      !hasCatalog || signature.words.allSatisfy(formats.scanner.looksFor), "undeclared signature")
+      usesShortcuts || !hasCatalog || signature.words.allSatisfy(formats.scanner.looksFor),
+      "undeclared signature")
     let found = hasCatalog ? foundWords : WordScanner(signature.words).scan(file.bytes)
     return signature.condition.isMet(by: self, found)
   }

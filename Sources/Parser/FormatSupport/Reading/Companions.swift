@@ -8,6 +8,8 @@ package protocol Companions: AnyObject {
   func add(_ rendering: TemplateOrigin, at path: String) -> FileID?
   /// An object that a reader has computed once for the whole run. Only that reader knows its type.
   var runContext: AnyObject? { get }
+  /// The results that the inputs of a run share.
+  var shared: SharedResults? { get }
   /// Whether signatures and other filters may skip files.
   var usesShortcuts: Bool { get }
 }
@@ -18,6 +20,9 @@ extension Companions {
 
   /// Without a context, each file is read by itself.
   package var runContext: AnyObject? { nil }
+
+  /// Shares no results by default.
+  package var shared: SharedResults? { nil }
 
   /// Keeps no rendered templates by default.
   package func add(_ rendering: TemplateOrigin, at path: String) -> FileID? { nil }

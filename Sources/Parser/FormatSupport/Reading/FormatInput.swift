@@ -130,6 +130,12 @@ package final class FormatInput {
     return files
   }
 
+  /// Returns a result that depends only on its type and a path, and that other inputs of the run may have already.
+  package func shared<Value: Sendable>(for path: String, _ compute: () -> Value) -> Value {
+    guard usesShortcuts, let results = companions?.shared else { return compute() }
+    return results.result(for: path, compute)
+  }
+
   /// The object that a reader has computed once for the whole run, if any.
   package var runContext: AnyObject? { companions?.runContext }
 
@@ -199,13 +205,24 @@ package final class FormatInput {
 
   /// Whether a line is `- word`, with or without quotes and a path before the word.
   package func hasListItem(_ word: String) -> Bool {
-    file.lines.contains { line in
+    lines(containing: word).contains { line in
       let item = file.bytes[line].drop(while: \.isWhitespace)
       guard item.first == UInt8(ascii: "-") else { return false }
       let text = item.dropFirst().filter { !$0.isWhitespace && !$0.isQuote }
       return text.reversed().starts(with: word.utf8.reversed())
         && !text.contains(UInt8(ascii: "=")) && !text.contains(UInt8(ascii: ":"))
         && text.first != UInt8(ascii: "-")
+    }
+  }
+
+  private func lines(containing word: String) -> some Sequence<Range<Int>> {
+    sequence(state: 0) { [file] start in
+      guard let found = ByteSearch.firstIndex(of: word, in: file.bytes, from: start) else {
+        return nil
+      }
+      let line = file.line(at: found)
+      start = line.upperBound
+      return line
     }
   }
 

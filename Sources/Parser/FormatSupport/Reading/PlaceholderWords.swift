@@ -16,13 +16,15 @@ package enum PlaceholderWords {
       !input.outline.hasObjects,
       !input.looksLikeScript, TemplateScan.firstControlFlow(in: input.file) == nil
     else { return nil }
+    let marks: StaticString = isSettings ? "{<#" : "{<"
     var bytes = input.file.bytes
     for line in input.file.lines {
-      var place = line.lowerBound
-      while place < line.upperBound {
-        let isMark = (isSettings ? "{<#" : "{<").utf8.contains(bytes[place])
+      var start = line.lowerBound
+      while let place = bytes.firstOffset(
+        in: start..<line.upperBound, where: { $0.isOne(of: marks) })
+      {
         let end = min(line.upperBound, place + maxPlaceholderLength)
-        place = (isMark ? join(&bytes, place..<end) : nil) ?? place + 1
+        start = join(&bytes, place..<end) ?? place + 1
       }
     }
     return bytes == input.file.bytes

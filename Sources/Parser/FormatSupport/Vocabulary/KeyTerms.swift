@@ -1,4 +1,5 @@
 package import ClusterModel
+private import Synchronization
 internal import Syntax
 
 /// The meaning of one word in a description.
@@ -195,15 +196,25 @@ package struct KeyTerms {
     if let meant = correctedControlPlaneKey(key) { return meant }
     var corrected = key
     for word in words(of: key) where KeyTerms(word) == nil {
-      let known = word.utf8.count > 3 ? correctable : []
-      guard let meant = Spelling.nearest(to: word, among: known, most: word.count > 8 ? 2 : 1)
-      else { return nil }
+      guard word.utf8.count > 3, let meant = nearestKnownWord(to: word) else { return nil }
       let isCapital = word.first?.isUppercase == true
       corrected = corrected.replacing(
         word, with: isCapital ? meant.prefix(1).uppercased() + meant.dropFirst() : meant)
     }
     return corrected == key ? nil : corrected
   }
+
+  /// Returns the word of the vocabulary that an unknown word is a typo of. The search is slow, and files repeat
+  /// their words, so each result is kept.
+  private static func nearestKnownWord(to word: String) -> String? {
+    if let known = corrections.withLock({ $0[word] }) { return known }
+
+    let meant = Spelling.nearest(to: word, among: correctable, most: word.count > 8 ? 2 : 1)
+    corrections.withLock { $0[word] = .some(meant) }
+    return meant
+  }
+
+  private static let corrections = Mutex<[String: String?]>([:])
 
   /// Returns the key for the control-plane nodes that is one typo away, in the style of `key`. "control"
   /// and "plane" are not terms by themselves, and a typo can move the boundary between them.

@@ -12,7 +12,7 @@ package struct K3sInstallerArguments {
 
   /// Records an assignment, `export` or `unset` of the variable.
   package mutating func note(_ command: ShellCommand) {
-    let isNamed = command.arguments.contains { Self.names.contains($0.text.string) }
+    var isNamed: Bool { command.arguments.contains { Self.names.contains($0.text.string) } }
     if command.words.isEmpty {
       value = Self.variable(Self.names, of: command) ?? value
     } else if command.program == "export" {

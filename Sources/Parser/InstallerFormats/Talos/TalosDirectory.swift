@@ -44,8 +44,8 @@ package struct TalosDirectory {
       !Self.hasListingTool(in: PathName.normalized(root + "/.."), input)
     else { return nil }
 
-    options = TalosPatchOptions(near: root, input)
-    files = Self.files(in: root, input)
+    options = input.shared(for: root) { TalosPatchOptions(near: root, input) }
+    files = input.shared(for: root) { Self.files(in: root, input) }
     if !files.contains(where: { $0.file.id == file.id }) {
       files += [TalosFile(file)].compactMap(\.self)
     }

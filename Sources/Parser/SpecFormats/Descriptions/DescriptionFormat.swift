@@ -35,24 +35,38 @@ package enum DescriptionFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult { input.formats.read(input) }
 
   /// Returns whether a key or a role is about the control plane or etcd. A scan requires this of a description.
-  package static func mentionsControlPlane(_ node: DataNode, depth: Int = 0) -> Bool {
+  package static func mentionsControlPlane(_ root: DataNode) -> Bool {
+    // Large files repeat their keys and values, so each is tested once.
+    var tested: Set<String> = []
     func isRelevant(_ node: DataNode) -> Bool {
       guard node.kind == .scalar, node.span.range.count < 64 else { return false }
       let written = node.text
-      let text = written.inLowercase
-      if clusterWords.contains(where: text.hasSubstring) { return true }
-
-      // A sentence may contain `master` too.
-      guard RoleWords.mentions(roles, in: written) else { return false }
-      return !text.hasSubstring(" ") || RoleWords.roles(in: text) != nil
+      return tested.insert(written).inserted && namesControlPlane(written)
     }
-    guard depth < maxDepth, !node.isAlias else { return false }
-    // `controller: true` gives a machine the control-plane role.
-    return isRelevant(node) || node["controller"]?.bool() == true
-      || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
-      || node.writtenEntries.contains {
-        isRelevant($0.key) || mentionsControlPlane($0.value, depth: depth + 1)
+
+    func search(_ node: DataNode, depth: Int) -> Bool {
+      guard depth < maxDepth, !node.isAlias else { return false }
+      switch node.kind {
+      case .scalar: return isRelevant(node)
+      case .sequence: return node.children.contains { search($0, depth: depth + 1) }
+      case .mapping:
+        // `controller: true` gives a machine the control-plane role.
+        return node["controller"]?.bool() == true
+          || node.writtenEntries.contains {
+            isRelevant($0.key) || search($0.value, depth: depth + 1)
+          }
       }
+    }
+    return search(root, depth: 0)
+  }
+
+  private static func namesControlPlane(_ written: String) -> Bool {
+    let text = written.inLowercase
+    if clusterWords.contains(where: text.hasSubstring) { return true }
+
+    // A sentence may contain `master` too.
+    guard RoleWords.mentions(roles, in: written) else { return false }
+    return !text.hasSubstring(" ") || RoleWords.roles(in: text) != nil
   }
 
   /// Returns whether reading a scanned file would be wasted: it is large, and none of its keys has a
@@ -68,15 +82,15 @@ package enum DescriptionFormat: Format {
   /// Returns whether a file that belongs to another tool, such as Helm, is worth reading as a description.
   /// Only conclusive evidence or machines listed by role override the owner, and both need one of these
   /// words or keys.
-  package static func mayOverrideOwner(_ input: FormatInput) -> Bool {
+  package static func mayOverride(_ owner: DocumentOwner, in input: FormatInput) -> Bool {
     if input.matches(stacked) || input.contains(oneOf: "haplan", "etcd-servers") { return true }
 
     return hasKey(in: input) { key, _ in
-      let roles = KeyTerms(key)?.subjects.compactMap { MachineEdit.List($0) } ?? []
-      if key == "nodes" || roles.contains(.nodes) || roles.contains(.members) { return true }
+      if owner.holdsAnsibleVariables, key == "nodes" || key == "masters" { return true }
 
-      // The key may also be a misspelling of `controlPlane` or `etcd`.
-      return KeyTerms.correctedControlPlaneKey(key) != nil || Spelling.isWithin(1, key, "etcd")
+      // The sections of a spec may be misspelled.
+      let letters = key.inLowercase.filter { $0 != "_" && $0 != "-" }
+      return Spelling.isWithin(2, letters, "controlplane") || Spelling.isWithin(1, letters, "etcd")
     }
   }
 
@@ -106,8 +120,12 @@ package enum DescriptionFormat: Format {
     if input.file.bytes.count < limit { return true }
 
     // The text of each comment has already been replaced with spaces, which leaves only its `#`.
-    let content = input.file.bytes.lazy.filter { !$0.isWhitespace && $0 != UInt8(ascii: "#") }
-    return content.dropFirst(limit).isEmpty
+    var count = 0
+    let excess = input.file.bytes.firstOffset(in: input.file.bytes.indices) { byte in
+      if !byte.isWhitespace, byte != UInt8(ascii: "#") { count += 1 }
+      return count > limit
+    }
+    return excess == nil
   }
 
   /// Returns whether a small file has a top-level key such as `mastrs` or `contolPlane`. The signature's

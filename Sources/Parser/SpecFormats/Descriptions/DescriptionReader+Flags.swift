@@ -268,7 +268,9 @@ extension DescriptionReader {
   mutating func readCommand(_ entry: Entry, _ scope: Scope) -> Bool {
     let isList = entry.value.kind == .sequence
     let nodes = (isList ? entry.value.children : [entry.value]).filter(\.isNonEmptyScalar)
-    guard nodes.contains(where: { $0.text.hasSubstring("--") }) else { return false }
+    guard nodes.contains(where: { $0.text.hasSubstring("--") }), let first = nodes.first?.text,
+      Component.allCases.contains(where: { first.hasSubstring($0.program) })
+    else { return false }
 
     let words = nodes.prefix(2).flatMap(\.arguments)
     guard words.count > 1, words[1].string.hasPrefix("--"),

@@ -22,6 +22,9 @@ package enum DocumentOwner: String {
     "tolerations", "nodeSelector",
   ]
 
+  /// Whether the document has variables for Ansible, which may be the only list of the machines.
+  package var holdsAnsibleVariables: Bool { self == .ansibleDirectory || self == .play }
+
   /// Returns the owner that a document's own structure shows.
   package init?(of root: DataNode) {
     let sections = [root] + root.entries.map(\.value)

@@ -22,6 +22,7 @@ final class FileCache: @unchecked Sendable {
   /// The index of each file by path, or `nil` for a file that could not be read.
   private lazy var byPath: [String: Int?] = Dictionary(
     files.indices.map { (files[$0].path, $0) }, uniquingKeysWith: { _, last in last })
+  fileprivate let shared = SharedResults()
   /// Whether each input has been read completely.
   private var isRead: [Bool]
   private var firstUnread = 0
@@ -237,12 +238,16 @@ private final class CompanionFiles: Companions {
   }
 
   var runContext: AnyObject? { cache.provisioning }
+  /// Each SSH host has its own files, so nothing that depends on them is shared.
+  var shared: SharedResults? { hostFiles == nil ? cache.shared : nil }
   var usesShortcuts: Bool { cache.usesShortcuts }
 
   func file(_ path: String) -> SourceFile? {
     // A path in a host's config must not lead to a local file of the same name.
     if let hostFiles, !hostFiles.contains(path) { return nil }
-    return cache.file(path, for: input)?.withoutComments
+    return cache.file(path, for: input).map { file in
+      cache.shared.result(for: path) { file.withoutComments }
+    }
   }
 
   func add(_ rendering: TemplateOrigin, at path: String) -> FileID? {

@@ -180,7 +180,9 @@ private struct JinjaParser {
 
   /// Consumes a symbol or a whole keyword, if it comes next.
   private mutating func take(_ token: String) -> Bool {
-    let start = rest.drop(while: \.isWhitespace)
+    let start = rest.first?.isWhitespace == true ? rest.drop { $0.isWhitespace } : rest
+    guard start.first == token.utf8.first else { return false }
+
     let after = start.dropFirst(token.utf8.count)
     let splitsWord = token.utf8.last?.isNamePart == true && after.first?.isNamePart == true
     guard start.starts(with: token.utf8), !splitsWord else { return false }

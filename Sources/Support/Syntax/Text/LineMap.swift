@@ -11,8 +11,10 @@ public struct LineMap: Sendable {
     self.bytes = bytes
     var starts = [bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0]
     let lineBreak = UInt8(ascii: ByteSearch.firstIndex(of: 0x0A, in: bytes) == nil ? "\r" : "\n")
-    for (offset, byte) in bytes.enumerated() where byte == lineBreak {
-      starts.append(offset + 1)
+    var start = 0
+    while let end = ByteSearch.firstIndex(of: lineBreak, in: bytes, from: start) {
+      start = end + 1
+      starts.append(start)
     }
     lineStarts = starts
   }

@@ -265,7 +265,7 @@ struct TreeBuilder {
       return false
     }
     expandedNodeCount += 1
-    if let innermost = frames.indices.last { frames[innermost].count += 1 }
+    if frames.count > 0 { frames[frames.count - 1].count += 1 }
     return true
   }
 

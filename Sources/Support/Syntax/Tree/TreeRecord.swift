@@ -8,6 +8,9 @@ struct TreeRecord {
     static let pooled = Flags(rawValue: 2)
     /// The scalar is tagged as a string.
     static let stringTag = Flags(rawValue: 4)
+
+    /// Replaces the generic method, for the reason given in ByteLoops.swift.
+    func contains(_ flag: Flags) -> Bool { rawValue & flag.rawValue != 0 }
   }
 
   /// The start offset, including any anchor, tag, quote or bracket.

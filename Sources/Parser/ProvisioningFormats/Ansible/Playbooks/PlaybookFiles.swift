@@ -85,7 +85,7 @@ final class PlaybookFiles {
     // Every inventory has the group `all`, so a play for it shows nothing.
     let groups = Set(inventory.groups.map(\.name)).subtracting(["all"])
     let matching = byDirectory.filter { _, files in
-      files.contains { !groups.isDisjoint(with: targetedNames(in: $0)) }
+      files.contains { !groups.isDisjoint(with: targetedNames(in: root($0.path, of: input))) }
     }
     // The roles are beside a `playbooks` directory, not in it.
     return matching.keys.sorted().map {
@@ -94,8 +94,8 @@ final class PlaybookFiles {
   }
 
   /// Returns the names in the `hosts` patterns of a playbook.
-  private static func targetedNames(in playbook: SourceFile) -> [String] {
-    let plays = YAMLParser.parse(playbook).documents.first?.root.children ?? []
+  private static func targetedNames(in playbook: DataNode?) -> [String] {
+    let plays = playbook?.children ?? []
     let patterns = plays.flatMap { $0["hosts"]?.oneOrMore ?? [] }
     return patterns.flatMap { $0.value.split(whereSeparator: ",:&[] ".contains) }.map(String.init)
   }
@@ -150,9 +150,15 @@ final class PlaybookFiles {
   /// Returns the first document of a YAML file.
   func root(_ path: String) -> DataNode? {
     if let known = roots[path] { return known }
-    let root = input.peek(path).flatMap { YAMLParser.parse($0).documents.first?.root }
+    let root = Self.root(path, of: input)
     roots[path] = .some(root)
     return root
+  }
+
+  private static func root(_ path: String, of input: FormatInput) -> DataNode? {
+    input.peek(path).flatMap { file in
+      input.shared(for: path) { YAMLParser.parse(file) }.documents.first?.root
+    }
   }
 
   /// Returns the first file that exists in one of the directories or in its `kind` subdirectory.
