@@ -34,6 +34,7 @@ import Testing
     "Syntax": ["FoundationEssentials", "Foundation"],
     "SystemCalls": ["Dispatch", "Subprocess", "Synchronization", "System", "SystemPackage"],
     "ClusterStateFormats": ["SwiftASN1"],
+    "FormatSupport": ["Synchronization"],
     "FaultTolerance": ["Synchronization"],
     "CheckPipeline": ["Synchronization"],
     "ChangeGate": ["Synchronization"],
