@@ -87,12 +87,14 @@ extension Formats {
 
   /// Reads a text as it is, with every format that detects it.
   static func readWholeFile(_ input: FormatInput) -> ReadResult {
-    var formats = detected(in: input)
+    // A documentation page is read only through its code blocks.
+    var formats =
+      input.isPage
+      ? detected(in: input, among: all.filter { $0.format == CommandLineFormat.self })
+      : detected(in: input)
     var result = readEmbeddedFiles(input, remainingFormats: &formats)
 
     for format in formats {
-      // A documentation page is read only through its code blocks.
-      if input.isPage, format != CommandLineFormat.self { continue }
       result.merge(format.read(input))
       if result.exceedsLimit { return result }
       if let rejection = MachineLimit.rejection(of: result.parts) { return rejection }

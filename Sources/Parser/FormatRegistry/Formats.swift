@@ -68,9 +68,13 @@ package enum Formats: FormatCatalog {
 
   /// Returns the formats that apply to this kind of file and detect it.
   package static func detected(in input: FormatInput) -> [any Format.Type] {
-    if input.hasOnlySpecs { return [HaplanFormat.self] }
+    input.hasOnlySpecs ? [HaplanFormat.self] : detected(in: input, among: all)
+  }
 
-    return all.filter { $0.category.includes(input) && input.mayBe($0.format) }.map(\.format)
+  static func detected(
+    in input: FormatInput, among entries: [(format: any Format.Type, category: FileCategory)]
+  ) -> [any Format.Type] {
+    entries.filter { $0.category.includes(input) && input.mayBe($0.format) }.map { $0.format }
   }
 
   /// Returns whether a format with this trait detects the file.

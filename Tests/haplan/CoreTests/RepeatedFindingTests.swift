@@ -27,6 +27,21 @@ import Testing
     #expect(text.contains("(also m2)") == (count == 1), "\(text)")
   }
 
+  @Test func `instance groups with the same fault are one finding`() throws {
+    let groups = ["a", "b"].map { zone in
+      "---\napiVersion: kops.k8s.io/v1alpha2\nkind: InstanceGroup\nmetadata: {name: cp-\(zone), labels: {kops.k8s.io/cluster: shop}}\n"
+        + "spec: {role: Master, minSize: 1, maxSize: 4, subnets: [\(zone)]}\n"
+    }
+    let cluster =
+      "apiVersion: kops.k8s.io/v1alpha2\nkind: Cluster\nmetadata: {name: shop}\nspec:\n  etcdClusters:\n"
+      + "  - {name: main, etcdMembers: [{name: a, instanceGroup: cp-a}, {name: b, instanceGroup: cp-b}]}\n"
+    let text = try output(["cluster.yaml": cluster + groups.joined()])
+
+    #expect(
+      text.ranges(of: "[etcd-auto-scaling-group]").count == 1 && text.contains("(also cp-b)"),
+      "\(text)")
+  }
+
   @Test func `clusters that miss one requirement by different times each have a finding`() throws {
     let fleet = """
       defaults: {masters: 3, etcd: stacked, controllerTakeover: 10s}

@@ -120,7 +120,8 @@ package enum TableCheck {
   }
 
   private static func shortened(_ notices: [String]) -> [String] {
-    guard notices.count > maxDifferences else { return notices }
-    return notices.prefix(maxDifferences) + ["and \(notices.count - maxDifferences) more"]
+    let rest = notices.count - maxDifferences
+    guard rest > 0 else { return notices }
+    return notices.prefix(maxDifferences) + ["\(rest) more \(rest == 1 ? "change" : "changes")"]
   }
 }

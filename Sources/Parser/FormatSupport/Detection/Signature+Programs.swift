@@ -39,6 +39,7 @@ extension Signature {
   /// Returns whether a program's name appears outside a sentence, and not as part of another name.
   static func hasProgramOutsideProse(_ input: FormatInput) -> Bool {
     let bytes = input.file.bytes
+    let isAllProse = input.isPage && !input.looksLikeScript
     return programNames.filter { input.matches(words([$0])) }.contains { name in
       var place = 0
       while let start = ByteSearch.firstIndex(of: name, in: bytes, from: place) {
@@ -47,7 +48,10 @@ extension Signature {
 
         let limit = min(bytes.count, place + maxLookahead)
         let end = bytes.firstOffset(in: place..<limit) { $0 == 0x0A } ?? limit
-        if !continuesSentence(bytes[place..<end]) { return true }
+        let rest = bytes[place..<end]
+        let isInProse =
+          isAllProse && !name.hasSuffix("_") ? !continuesCommand(rest) : continuesSentence(rest)
+        if !isInProse { return true }
       }
       return false
     }
@@ -59,6 +63,15 @@ extension Signature {
   private static func continuesName(_ rest: ArraySlice<UInt8>) -> Bool {
     guard let first = rest.first, first.isNamePart || first.isOne(of: "-./") else { return false }
     return !endings.contains { rest.starts(with: $0.utf8) }
+  }
+
+  /// Returns whether the rest of a line has what a command needs: an ending, a subcommand, a flag or a continuation.
+  /// A page without fenced code must show that much.
+  private static func continuesCommand(_ rest: ArraySlice<UInt8>) -> Bool {
+    let next = rest.drop { $0.isWhitespace }
+    return next.isEmpty || next.first == UInt8(ascii: "-") || rest.contains(UInt8(ascii: "\\"))
+      || (endings + subcommands).contains { next.starts(with: $0.utf8) }
+      || Array(rest).contains(" --")
   }
 
   /// Returns whether the rest of a line starts with punctuation or a plain word, and has no flag.

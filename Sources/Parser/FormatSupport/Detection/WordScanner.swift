@@ -34,7 +34,7 @@ package struct WordScanner: Sendable {
 
   /// A set of word IDs. Most lookups fail, and need only the mask.
   final class Found {
-    private var mask = SIMD8<UInt64>.zero
+    private var mask = [UInt64](repeating: 0, count: 8)
     private(set) var ids: [UInt64] = []
 
     func contains(_ id: UInt64) -> Bool {

@@ -210,10 +210,11 @@ package struct KeyTerms {
     if let known = corrections.withLock({ $0[word] }) { return known }
 
     let meant = Spelling.nearest(to: word, among: correctable, most: word.count > 8 ? 2 : 1)
-    corrections.withLock { $0[word] = .some(meant) }
+    corrections.withLock { if $0.count < maxCorrections { $0[word] = .some(meant) } }
     return meant
   }
 
+  private static let maxCorrections = 10_000
   private static let corrections = Mutex<[String: String?]>([:])
 
   /// Returns the key for the control-plane nodes that is one typo away, in the style of `key`. "control"

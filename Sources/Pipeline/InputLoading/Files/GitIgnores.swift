@@ -34,10 +34,14 @@ struct GitIgnores {
       self.index = index
     }
 
-    /// Returns whether the patterns ignore a subdirectory. Every file below it asks, so the result is kept.
-    func ignores(directory path: String) -> Bool {
+    /// Returns whether a subdirectory, or one above it, is ignored although it has tracked files. Every file
+    /// below it needs the result, so it is kept.
+    func hasIgnoredAncestor(_ path: String, below prefix: Substring) -> Bool {
+      if path == "." || path == "/" { return false }
+      if let known = ignoredDirectories[path] { return known }
       let isIgnored =
-        ignoredDirectories[path] ?? (patterns.verdict(path: path, isDirectory: true) == true)
+        patterns.verdict(path: path, isDirectory: true) == true && index.contains(prefix + path)
+        || PathName.directory(of: path).map { hasIgnoredAncestor($0, below: prefix) } == true
       ignoredDirectories[path] = isIgnored
       return isIgnored
     }
@@ -82,9 +86,10 @@ struct GitIgnores {
     for file in files.reversed() {
       let below = relative(path, to: file.directory)
       // A scan enters an ignored directory only for its tracked files.
-      let isInIgnored = PathName.ancestorDirectories(from: below).dropFirst().dropLast().contains {
-        file.ignores(directory: $0) && file.index.contains(path.dropLast(below.count) + $0)
-      }
+      let isInIgnored =
+        PathName.directory(of: below).map {
+          file.hasIgnoredAncestor($0, below: path.dropLast(below.count))
+        } == true
       if let verdict = isInIgnored
         ? true : file.patterns.verdict(path: below, isDirectory: isDirectory)
       {

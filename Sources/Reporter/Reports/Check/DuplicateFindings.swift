@@ -74,7 +74,7 @@ private struct DuplicateGroup {
   enum Key: Hashable {
     /// One line configures several components or machines.
     case line(Span, FindingIdentity)
-    /// Several machines have the same text, at the fault and at each related location.
+    /// Several machines have the same text, at the fault and at each related location, apart from their names.
     case text([String], FindingIdentity, cluster: Int)
     /// Several flags of one component have the same mistake.
     case flags(rule: String, componentTitle: String, label: String, cluster: Int)
@@ -83,6 +83,7 @@ private struct DuplicateGroup {
       let texts = ([finding.span] + finding.related.map(\.span)).map {
         files.file($0.file)?.text($0) ?? ""
       }
+      .filter { $0 != finding.machine }
       let keys: [Key] = [
         .text(texts, finding.identity, cluster: cluster),
         .line(finding.span, finding.identity.ofAnyComponent),

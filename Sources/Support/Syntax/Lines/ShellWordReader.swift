@@ -96,7 +96,7 @@ extension ShellLexer {
 
   /// Appends the literal byte at the current offset, or the whole unknown part that starts there.
   private mutating func appendLiteral(_ builder: inout Builder) {
-    if let part = preexistingUnknowns[offset] {
+    if !preexistingUnknowns.isEmpty, let part = preexistingUnknowns[offset] {
       if case .variable = part.kind {
         // The shell's own expansion handles variables.
       } else {

@@ -31,8 +31,9 @@ extension String {
     return text.withUTF8 { bytes in
       var words: [String] = []
       var start = 0
-      for end in 0...bytes.count
-      where end == bytes.count || separators.withUTF8Buffer({ $0.contains(bytes[end]) }) {
+      while start < bytes.count {
+        let end =
+          bytes.firstOffset(in: start..<bytes.count) { $0.isOne(of: separators) } ?? bytes.count
         if start < end {
           words.append(
             String(decoding: UnsafeBufferPointer(rebasing: bytes[start..<end]), as: UTF8.self))
