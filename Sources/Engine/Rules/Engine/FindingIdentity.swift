@@ -12,11 +12,6 @@ package struct FindingIdentity: Hashable, Sendable {
   /// The machines or failure domains that are affected.
   let names: [String]
 
-  /// The identity without its components, which several of them share if one line configures them all.
-  package var ofAnyComponent: FindingIdentity {
-    FindingIdentity(rule: rule, components: [], flag: flag, type: type, names: names)
-  }
-
   /// Returns whether this is a fault that `old` already had, even if machines or domains have been renamed.
   package func isCovered(by old: FindingIdentity) -> Bool {
     rule == old.rule && type == old.type && flag == old.flag
@@ -51,34 +46,5 @@ struct FlagOwners {
     let stated = violation.timedComponents + violation.failingInvocations.map(\.component)
     let spans = [violation.span] + (violation.cause == nil ? [] : violation.related.map(\.span))
     return Set(stated + spans.flatMap { components[$0] ?? [] })
-  }
-}
-
-/// The machine or load balancer whose config is at each location.
-struct MachineOwners {
-  private var bySetting: [Span: Set<String>] = [:]
-  private var byFile: [FileID: Set<String>] = [:]
-
-  init(_ cluster: Cluster) {
-    for set in cluster.flagSets where !set.isBuiltIn {
-      guard let machine = set.machines.name else { continue }
-      byFile[set.anchor.file, default: []].insert(machine)
-      for span in set.flags.flatMap({ [$0.nameSpan, $0.valueSpan, $0.entrySpan] }) {
-        bySetting[span, default: []].insert(machine)
-      }
-    }
-    for balancer in cluster.balancers {
-      byFile[balancer.span.file, default: []].insert(balancer.name)
-    }
-    for client in cluster.stated.clients {
-      guard let machine = client.machine else { continue }
-      for server in client.servers { bySetting[server.span, default: []].insert(machine) }
-    }
-  }
-
-  /// Returns the only owner of a setting, or else of its file.
-  func owner(of span: Span) -> String? {
-    let owners = bySetting[span] ?? byFile[span.file]
-    return owners?.count == 1 ? owners?.first : nil
   }
 }

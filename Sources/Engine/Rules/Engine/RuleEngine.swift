@@ -22,11 +22,9 @@ package enum RuleEngine {
     if entries.isEmpty { return [] }
 
     let owners = FlagOwners(view.cluster)
-    let machines = MachineOwners(view.cluster)
     return entries.map { entry in
       var finding = finding(entry, in: view.cluster, edits)
       finding.components = owners.components(of: entry.violation)
-      finding.machine = entry.violation.machine ?? machines.owner(of: finding.span)
       return finding
     }
   }
@@ -69,8 +67,7 @@ package enum RuleEngine {
     let subject: String
   }
 
-  /// The key of findings that are exact copies, as when machines share a config. Only those are dropped, because
-  /// a rule may report two faults with one identity at one place.
+  /// The identity of a finding, used to drop duplicates when machines share a config.
   private struct Key: Hashable {
     let rule: String
     let span: Span
@@ -135,7 +132,7 @@ package enum RuleEngine {
     var previousSpan = violations[0].span
     for violation in violations {
       if let last = result.last, areInSameList(previousSpan, violation.span, view),
-        isSameMistake(last, violation),
+        similarityKey(last, view) == similarityKey(violation, view),
         let merged = last.with(violation)
       {
         result[result.count - 1] = merged
@@ -147,15 +144,13 @@ package enum RuleEngine {
     return result
   }
 
-  /// Returns whether two violations of a rule differ only in the offending text.
-  private static func isSameMistake(_ first: Violation, _ second: Violation) -> Bool {
-    (first.subject, first.componentTitle, first.machine) == (
-      second.subject, second.componentTitle, second.machine
-    )
-      && (first.flag, first.risk.type, first.grade?.when) == (
-        second.flag, second.risk.type, second.grade?.when
-      )
-      && first.label == second.label
+  /// Returns a key that is equal for violations that differ only in the offending text.
+  private static func similarityKey(_ violation: Violation, _ view: ClusterView) -> [String?] {
+    let text = view.file(violation.span.file)?.text(violation.span) ?? ""
+    return [
+      text.isEmpty ? violation.message : violation.message.replacing(text, with: ""),
+      violation.grade?.when, violation.subject,
+    ]
   }
 
   /// Returns whether two ranges are items of one list, as `a` and `c` are in `a,b,c`, or on

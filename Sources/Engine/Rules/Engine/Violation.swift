@@ -19,8 +19,6 @@ package struct Violation: Sendable {
   package internal(set) var message: String
   /// The component that the message starts with, such as "kube-apiserver on m1".
   var componentTitle: String?
-  /// The machine or load balancer that has the fault. If it is `nil`, the location decides.
-  var machine: String?
   /// The flag with the wrong value, for rules that check several flags.
   var flag: String?
   /// The location of the fault.
@@ -84,10 +82,7 @@ package struct Violation: Sendable {
   /// The invocations that this problem stops from starting. It requires `stopsComponent`.
   package var failingInvocations: [Invocation] = []
 
-  package init(
-    _ message: String, of componentTitle: String? = nil, on machine: String? = nil, at span: Span
-  ) {
-    self.machine = machine
+  package init(_ message: String, of componentTitle: String? = nil, at span: Span) {
     self.message = componentTitle.map { "\($0): \(message)" } ?? message
     self.componentTitle = componentTitle
     self.span = span
