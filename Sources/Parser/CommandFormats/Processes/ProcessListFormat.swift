@@ -5,7 +5,7 @@ internal import Syntax
 /// Process listings: `ps aux`, `ps -ef` and `systemctl status`, as well as `ss -ltnp` and `docker
 /// ps`, which show no flags.
 package enum ProcessListFormat: Format {
-  package static let signature: Signature = .all(.servers, .commands)
+  package static let signature: Signature = .all(.servers, .listedPrograms)
   package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {

@@ -6,7 +6,7 @@ internal import Syntax
 /// `args/` directory (microk8s-resources/default-args).
 package enum ArgumentFileFormat: Format {
   package static let signature: Signature = .any(
-    .all(.components, .commands), .test { Component(rawValue: $0.file.name) != nil })
+    .all(.components, .listedPrograms), .test { Component(rawValue: $0.file.name) != nil })
   package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {

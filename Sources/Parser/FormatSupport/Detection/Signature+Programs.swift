@@ -17,6 +17,9 @@ extension Signature {
   /// The same, but not only in sentences and in longer names. Changelogs, notes and paths mention these
   /// programs too, and parsing them as shell scripts is slow.
   package static let commands = all(programs, test { $0.mayRunProgram })
+  /// The name of a program outside a sentence, even as part of a version, a container's name or a path.
+  package static let listedPrograms = all(
+    programs, test { hasProgramOutsideProse($0, countsLongerNames: true) })
 
   /// The words that follow a program's name in a command without flags.
   private static let subcommands = [
@@ -36,15 +39,16 @@ extension Signature {
     serverStems.contains { word.text.bytes.contains($0) }
   }
 
-  /// Returns whether a program's name appears outside a sentence, and not as part of another name.
-  static func hasProgramOutsideProse(_ input: FormatInput) -> Bool {
+  /// Returns whether a program's name appears outside a sentence.
+  static func hasProgramOutsideProse(_ input: FormatInput, countsLongerNames: Bool = false) -> Bool
+  {
     let bytes = input.file.bytes
     let isAllProse = input.isPage && !input.looksLikeScript
     return programNames.filter { input.matches(words([$0])) }.contains { name in
       var place = 0
       while let start = ByteSearch.firstIndex(of: name, in: bytes, from: place) {
         place = start + name.utf8.count
-        if !name.hasSuffix("_"), continuesName(bytes[place...]) { continue }
+        if !countsLongerNames, !name.hasSuffix("_"), continuesName(bytes[place...]) { continue }
 
         let limit = min(bytes.count, place + maxLookahead)
         let end = bytes.firstOffset(in: place..<limit) { $0 == 0x0A } ?? limit
