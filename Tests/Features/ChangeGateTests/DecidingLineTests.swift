@@ -150,6 +150,55 @@ import Testing
   ])
   func `any other line passes`(_ row: GateRow) throws { try row.check() }
 
+  private static let terraform = """
+    variable "master_count" {
+      default = 3
+    }
+    resource "hcloud_server" "master" {
+      count = var.master_count
+      name = "master-${count.index}"
+      user_data = "curl -sfL https://get.k3s.io | sh -s - server --cluster-init"
+    }
+
+    """
+  private static let inventory = Files.inventory(nodes: 3)["hosts.ini"] ?? ""
+
+  @Test(arguments: [
+    edit(
+      "main.tf", terraform + "variable \"lb_count\" {\n  default = ⟦3|1⟧\n}", fails: true,
+      beside: [:]),
+    edit(
+      "terraform.tfvars", "master_count = 3\nlb_count = ⟦2|1⟧", fails: true,
+      beside: ["main.tf": terraform]),
+    edit("group_vars/all.yml", "kube_version: v1.33.1\nmaster_count: ⟦3|1⟧", fails: true),
+    edit(
+      "group_vars/all.yml", "kube_version: v1.33.1\netcd_hosts:\n  - oak⟦\n  - elm|⟧", fails: true),
+    edit("hosts.ini", inventory + "[all:vars]\nmaster_count=⟦3|1⟧", fails: true, beside: [:]),
+    edit(
+      "main.tf", terraform + "variable \"worker_count\" {\n  default = ⟦3|1⟧\n}", fails: false,
+      beside: [:]),
+    edit("group_vars/all.yml", "kube_version: v1.3⟦3|4⟧.1\nmaster_count: 3", fails: false),
+    edit(
+      "hosts.ini",
+      "[kube_control_plane]\ncp1\ncp2\ncp3\n[etcd⟦]\ncp1\ncp2\ncp3|:children]\nkube_control_plane⟧",
+      fails: false, beside: [:]),
+    GateRow(
+      "an evaluated count moves to a variable file", ["main.tf": terraform],
+      [
+        "main.tf": terraform.replacing("  default = 3\n", with: ""),
+        "terraform.tfvars": "master_count = 3\n",
+      ],
+      fails: false),
+    GateRow(
+      "an evaluated count is reported once", ["main.tf": terraform],
+      ["main.tf": terraform.replacing("default = 3", with: "default = 1")], fails: true,
+      omits: ["cannot compare"]),
+  ])
+  func `a line of a file that is read in part counts unless it became a fact`(_ row: GateRow) throws
+  {
+    try row.check()
+  }
+
   private static let chart: Files = [
     "prod/Chart.yaml": "apiVersion: v2\nname: prod\n",
     "prod/templates/nodes.yaml": """

@@ -24,6 +24,14 @@ import Testing
       "etcd: stacked")
   }
 
+  /// Returns one file with the cluster `shop`, whose nodes are `cp1` and so on, and with the cluster `mail`.
+  private static func fleet(nodes: Int) -> Files {
+    let names = (1...nodes).map { "cp\($0)" }.joined(separator: ", ")
+    return .spec(
+      "controlPlane: {nodes: [\(names)]}", "etcd: stacked", "---", "name: mail",
+      "controlPlane: {nodes: [m1, m2, m3]}", "etcd: stacked")
+  }
+
   private static func k3sScript(servers: Int) -> Files {
     let joins = (2...servers).map { "ssh m\($0) k3s server --server https://m1:6443\n" }
     return [
@@ -89,6 +97,31 @@ import Testing
         zones: ["a", "a", "a"], comment: "# haplan: ignore-file[single-point-of-failure] one room"),
       fails: false,
       says: ["all regressions accepted"]),
+    GateRow(
+      "a suppressed zone does not explain the loss of machines",
+      spec(zones: ["a", "a", "b", "b", "c"]),
+      spec(
+        zones: ["a", "a", "a"], comment: "# haplan: ignore-file[single-point-of-failure] one room"),
+      fails: true, says: ["control plane: 2 → 1"]),
+    GateRow(
+      "a node of a fatal zone loses its label", spec(zones: ["a", "b", "b"]),
+      spec(zones: ["a", "b", nil]),
+      fails: false),
+    GateRow(
+      "a fragment is no longer read",
+      [
+        "scheduler.yaml":
+          "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+      ],
+      ["scheduler.yaml": "profiles: []\n"], fails: false),
+    GateRow(
+      "a comment accepts the finding that saved output hides", .inventory(nodes: 5) + savedNodes,
+      Files.inventory(nodes: 2).mapValues { "# haplan: ignore-file[regression] moving out\n" + $0 }
+        + savedNodes,
+      fails: false, says: ["all regressions accepted"]),
+    GateRow(
+      "saved output does not hide a cut in a file of two clusters", fleet(nodes: 5) + savedNodes,
+      fleet(nodes: 3) + savedNodes, fails: true, says: ["shop (worse)"], omits: ["mail (worse)"]),
     GateRow(
       "a severity is raised", cluster + .policy("severity: {etcd-two-members: warning}"),
       cluster + .policy("severity: {etcd-two-members: error}"), fails: false, omits: ["severity of"]

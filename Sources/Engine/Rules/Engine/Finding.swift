@@ -10,8 +10,12 @@ package struct Finding: Sendable {
   package var message: String
   /// The component that the message starts with, such as "kube-apiserver on m1".
   package let componentTitle: String?
+  /// The one machine or load balancer that has the fault, if that is known.
+  package var machine: String?
   /// The flag with the wrong value, for rules that check several flags.
   package let flag: String?
+  /// See `Violation.item`.
+  var item: String?
   package var label: String?
   package var notes: [String]
   package var help: String?

@@ -5,12 +5,21 @@ internal import Syntax
 package struct FindingIdentity: Hashable, Sendable {
   package let rule: String
   /// The components that have the fault; empty if the finding is not about their flags.
-  let components: Set<Component>
+  private(set) var components: Set<Component>
   let flag: String?
   /// The type of its risk, such as a failure-domain type or a requirement.
   let type: String
   /// The machines or failure domains that are affected.
   let names: [String]
+  /// The value or the setting that the fault is about, if the rule names one.
+  package let item: String?
+
+  /// The identity without its components, which several of them share if one line configures them all.
+  package var ofAnyComponent: FindingIdentity {
+    var identity = self
+    identity.components = []
+    return identity
+  }
 
   /// Returns whether this is a fault that `old` already had, even if machines or domains have been renamed.
   package func isCovered(by old: FindingIdentity) -> Bool {
@@ -23,7 +32,25 @@ extension Finding {
   /// The identity by which the finding is recognized after an edit.
   package var identity: FindingIdentity {
     FindingIdentity(
-      rule: rule, components: components, flag: flag, type: risk.type, names: risk.names)
+      rule: rule, components: components, flag: flag, type: risk.type, names: risk.names,
+      item: item)
+  }
+}
+
+extension Violation {
+  /// A fault of one component on one machine, wherever it is written.
+  struct Fault: Hashable {
+    let identity: FindingIdentity
+    let componentTitle: String?
+    let machine: String?
+    let grade: String?
+  }
+
+  func fault(of rule: String) -> Fault {
+    let identity = FindingIdentity(
+      rule: rule, components: [], flag: flag, type: risk.type, names: risk.names, item: item)
+    return Fault(
+      identity: identity, componentTitle: componentTitle, machine: machine, grade: grade?.when)
   }
 }
 

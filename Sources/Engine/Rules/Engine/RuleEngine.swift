@@ -59,7 +59,9 @@ package enum RuleEngine {
     let caps: [SeverityCap]
     let isGuess: Bool
 
-    var key: Key { Key(rule: about.name, span: violation.span, message: violation.message) }
+    var key: Key {
+      Key(fault: violation.fault(of: about.name), span: violation.span, severity: severity)
+    }
   }
 
   private struct SupersededKey: Hashable {
@@ -67,11 +69,11 @@ package enum RuleEngine {
     let subject: String
   }
 
-  /// The identity of a finding, used to drop duplicates when machines share a config.
+  /// The key of the findings that are one, as when machines share a config.
   private struct Key: Hashable {
-    let rule: String
+    let fault: Violation.Fault
     let span: Span
-    let message: String
+    let severity: Severity
   }
 
   /// Runs one rule, and appends the violations that are to be reported.
@@ -83,7 +85,8 @@ package enum RuleEngine {
     let violations = found.map(view.withholdingSlowerFixes)
 
     // A violation in rendered text is reported at its place in the template.
-    let located = mergingListItems(violations, view).locatedInTemplates(view.files)
+    let located = mergingListItems(violations, of: rule.about.name, view).locatedInTemplates(
+      view.files)
     entries += located.compactMap { entry(for: $0, of: rule.about, in: view, loudness: loudness) }
   }
 
@@ -124,7 +127,9 @@ package enum RuleEngine {
   }
 
   /// Merges violations for the same mistake in items of one list, so that they share one fix.
-  private static func mergingListItems(_ violations: [Violation], _ view: ClusterView)
+  private static func mergingListItems(
+    _ violations: [Violation], of rule: String, _ view: ClusterView
+  )
     -> [Violation]
   {
     guard violations.count > 1 else { return violations }
@@ -132,7 +137,7 @@ package enum RuleEngine {
     var previousSpan = violations[0].span
     for violation in violations {
       if let last = result.last, areInSameList(previousSpan, violation.span, view),
-        similarityKey(last, view) == similarityKey(violation, view),
+        last.subject == violation.subject, last.fault(of: rule) == violation.fault(of: rule),
         let merged = last.with(violation)
       {
         result[result.count - 1] = merged
@@ -142,15 +147,6 @@ package enum RuleEngine {
       previousSpan = violation.span
     }
     return result
-  }
-
-  /// Returns a key that is equal for violations that differ only in the offending text.
-  private static func similarityKey(_ violation: Violation, _ view: ClusterView) -> [String?] {
-    let text = view.file(violation.span.file)?.text(violation.span) ?? ""
-    return [
-      text.isEmpty ? violation.message : violation.message.replacing(text, with: ""),
-      violation.grade?.when, violation.subject,
-    ]
   }
 
   /// Returns whether two ranges are items of one list, as `a` and `c` are in `a,b,c`, or on
@@ -225,6 +221,7 @@ package enum RuleEngine {
       finding.fixRisk != nil || !violation.fixes.contains { $0.safety == .unsafe },
       "\(entry.about.name) lacks a fixRisk")
     finding.risk = violation.risk
+    (finding.machine, finding.item) = (violation.machine, violation.item)
     finding.grade = violation.grade ?? entry.about.grades.first
     (finding.caps, finding.isGuess) = (entry.caps, entry.isGuess)
     finding.timedComponents = timedComponents(of: violation, in: cluster)

@@ -19,8 +19,13 @@ package struct Violation: Sendable {
   package internal(set) var message: String
   /// The component that the message starts with, such as "kube-apiserver on m1".
   var componentTitle: String?
+  /// The machine or load balancer that has the fault, if the message names one.
+  var machine: String?
   /// The flag with the wrong value, for rules that check several flags.
   var flag: String?
+  /// The value or the setting that the fault is about. Set it if the rule can find different faults in one place
+  /// or one list, or if machines write the same fault differently.
+  var item: String?
   /// The location of the fault.
   package internal(set) var span: Span
   /// A short label shown under the underlined source range.
@@ -82,7 +87,10 @@ package struct Violation: Sendable {
   /// The invocations that this problem stops from starting. It requires `stopsComponent`.
   package var failingInvocations: [Invocation] = []
 
-  package init(_ message: String, of componentTitle: String? = nil, at span: Span) {
+  package init(
+    _ message: String, of componentTitle: String? = nil, on machine: String? = nil, at span: Span
+  ) {
+    self.machine = machine
     self.message = componentTitle.map { "\($0): \(message)" } ?? message
     self.componentTitle = componentTitle
     self.span = span

@@ -3,7 +3,7 @@ import Syntax
 
 /// An etcd member that has an --initial-cluster flag.
 struct ConfiguredMember {
-  let title: String
+  let title: ComponentTitle
   let invocation: Invocation
   let list: InitialCluster
   let flagSet: Int

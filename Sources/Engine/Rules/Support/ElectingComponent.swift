@@ -154,12 +154,11 @@ final class ElectingComponent {
 
   /// Returns the component name, plus the machine if one of `timings` is specific to it. Shared
   /// values get the same title on every machine, so they are reported once.
-  func title(_ timings: [LeaderElection.Timing]) -> String {
-    let component = invocation.component
+  func title(_ timings: [LeaderElection.Timing]) -> ComponentTitle {
     let titles = timings.compactMap { timing in
       invocation.flag(flag(timing)).map { view.title(ofFlagSet: $0.flagSet) }
     }
-    return titles.first { $0 != component.program } ?? component.program
+    return titles.first { $0.machine != nil } ?? ComponentTitle(invocation.component)
   }
 
   /// Returns the location of the first of `timings` that the user wrote.

@@ -7,7 +7,7 @@ final class EtcdProcess {
   let invocation: Invocation
   let timing: EtcdTiming
   /// "etcd", or "etcd on m1" if the timings are specific to m1.
-  let title: String
+  let title: ComponentTitle
 
   init(_ invocation: Invocation, in view: ClusterView) {
     self.invocation = invocation
@@ -15,7 +15,7 @@ final class EtcdProcess {
     let set = [EtcdTiming.electionFlag, EtcdTiming.heartbeatFlag].firstResult {
       invocation.flag($0)?.flagSet
     }
-    title = set.map { view.title(ofFlagSet: $0) } ?? Component.etcd.program
+    title = set.map { view.title(ofFlagSet: $0) } ?? ComponentTitle(.etcd)
   }
 
   var subject: String { ElectingComponent.subject(of: invocation) }

@@ -87,8 +87,8 @@ extension ClusterView {
   }
 
   /// Returns "kube-apiserver", or "kube-apiserver on m1" if the endpoint list is specific to m1.
-  func title(of server: APIServer) -> String {
-    guard case .flag(let set) = server.servers.source else { return Component.apiServer.program }
+  func title(of server: APIServer) -> ComponentTitle {
+    guard case .flag(let set) = server.servers.source else { return ComponentTitle(.apiServer) }
     return title(ofFlagSet: set)
   }
 

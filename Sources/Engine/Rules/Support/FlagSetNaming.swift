@@ -34,11 +34,10 @@ extension ClusterView {
 
   /// Returns the component name, plus the machine if the flag set is specific to one of several
   /// replicas.
-  func title(ofFlagSet index: Int) -> String {
+  func title(ofFlagSet index: Int) -> ComponentTitle {
     let set = cluster.flagSets[index]
-    let program = set.component.program
     guard case .named(let machine) = set.machines, cluster.invocations(of: set.component).count > 1
-    else { return program }
-    return "\(program) on \(machine)"
+    else { return ComponentTitle(set.component) }
+    return ComponentTitle(set.component, on: machine)
   }
 }

@@ -123,7 +123,7 @@ extension [LoadBalancerCheck] {
 
   /// Returns one violation for all checks, located at the first. `message` follows their names.
   func violation(_ message: String, at place: (HealthCheck) -> Span) -> Violation {
-    var violation = Violation("\(names) \(message)", at: place(self[0].check))
+    var violation = Violation("\(names) \(message)", on: self[0].name, at: place(self[0].check))
     violation.related = dropFirst().map { .init("also here", at: place($0.check)) }
     violation.subject = self[0].subject
     violation.risk = Risk(extent: count)

@@ -50,7 +50,8 @@ struct StakeLosses {
   /// Returns the lines of the head's version of an overlay that start to set a count, which may be a lower one.
   func addedCounts(of edit: FileEdit) -> Set<Int> {
     let path = edit.path.lowercased()
-    guard path.hasSubstring("patch") || path.hasSubstring("overlay"), edit.new?.topology != nil
+    guard path.hasSubstring("patch") || path.hasSubstring("overlay"), edit.new?.topology != nil,
+      edit.new?.isReadInPart == false
     else { return [] }
 
     let largest = diff.base.reading.models.map(\.controlPlaneNodes.count).reduce(3, max)

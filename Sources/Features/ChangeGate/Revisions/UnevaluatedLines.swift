@@ -30,10 +30,14 @@ struct UnevaluatedLines {
     let compared: Set<Int>
     /// Whether a cluster has facts from the file.
     let isReadInPart: Bool
+    /// Whether the file's format lists machines, so that only its variables can go unread.
+    let comparesMachines: Bool
 
     /// Returns the stake of a line, unless it is compared.
     func stake(at line: Int) -> TopologyStake? {
-      compared.contains(line) ? nil : topology?.stake(at: line + 1)
+      guard !compared.contains(line), let stake = topology?.stake(at: line + 1) else { return nil }
+      let namesMachine = stake.form == .entry || stake.form == .mention
+      return comparesMachines && namesMachine ? nil : stake
     }
   }
 
@@ -122,15 +126,19 @@ struct UnevaluatedLines {
       settings[line] = [Setting(value: code[line])]
     }
 
-    let counts = lines(of: comparedCounts).flatMap {
-      [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
-    }
+    let counts = lines(of: comparedCounts + side.reading.models.compactMap(\.controlPlaneStatedAt))
+      .flatMap {
+        [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
+      }
+    let isReadInPart = !isListed && usedFiles.contains(file.id)
     return File(
       source: file, code: code, settingNames: unknown + mentions.map(\.span), settings: settings,
       topology: isListed || mayCreateMachines(file)
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
       compared: lines(of: side.reading.models.flatMap(\.topologySpans)).union(counts),
-      isReadInPart: !isListed && usedFiles.contains(file.id))
+      isReadInPart: isReadInPart,
+      comparesMachines: isReadInPart && !Self.isScript(file)
+        && readings[file.id]?.documents.isEmpty == false)
   }
 
   /// Returns the line that gives the number of a Terraform resource, or the default of a variable.
@@ -155,7 +163,7 @@ struct UnevaluatedLines {
 
   private var hasCluster: Bool { !side.reading.describedClusters.isEmpty }
 
-  /// Returns whether a file is a program, a patch or an inventory of this repository that is not compared in full.
+  /// Returns whether a file is config, a program, a patch or an inventory of this repository that is not compared in full.
   private func mayCreateMachines(_ file: SourceFile) -> Bool {
     guard hasCluster, readings[file.id]?.mayBeDeployed == true else {
       return false
@@ -166,21 +174,32 @@ struct UnevaluatedLines {
       return false
     }
 
-    let isProgram = UncomparedFiles.isProgram(path) || file.bytes.starts(with: "#!".utf8)
-    // An inventory is read in full. Terraform is evaluated, or else listed as not compared.
-    if usedFiles.contains(file.id) {
-      return isProgram && !path.hasSubstring(".tf") && !path.hasSuffix(".j2")
-    }
+    if usedFiles.contains(file.id) { return !isReadInFull(file) }
 
     // Most Ansible templates configure one program. Those that are about the control plane are recognized.
     if path.hasSuffix(".j2") { return PathClassifier.isInventory(path) }
+    let isProgram = UncomparedFiles.isProgram(path) || file.bytes.starts(with: "#!".utf8)
     return isProgram || PathClassifier.isInventory(path) || path.inLowercase.hasSubstring("patch")
+  }
+
+  /// Returns whether no line of a used file can go unread. Every key of a spec is read or reported, and the
+  /// output of a running cluster deploys nothing.
+  private func isReadInFull(_ file: SourceFile) -> Bool {
+    readings[file.id]?.documents.contains { $0.part.format == .haplan || $0.part.isLive } == true
+  }
+
+  private static func isScript(_ file: SourceFile) -> Bool {
+    file.bytes.starts(with: "#!".utf8)
+      || [".sh", ".bash", ".env", "Vagrantfile"].contains(where: file.path.hasSuffix)
   }
 }
 
 extension Cluster {
-  /// The places that name the control-plane nodes and the VIPs.
+  /// The places that give the control-plane nodes, the addresses and the flags.
   fileprivate var topologySpans: [Span] {
-    controlPlaneNodes.filter { !$0.isUnnamed }.map(\.span) + balancers.compactMap(\.vip?.span)
+    let machines = controlPlaneNodes.filter { !$0.isUnnamed }.map(\.span)
+    let addresses = balancers.compactMap(\.vip?.span) + [endpoint?.span].compactMap(\.self)
+    let backends = balancers.flatMap(\.listedBackends).map(\.text.span)
+    return machines + addresses + backends + flagSets.flatMap(\.flags).map(\.valueSpan)
   }
 }

@@ -80,7 +80,9 @@ struct ScriptReader {
     }
     if !whole.isEmpty { return }
     // A block that only shows a config is not a script.
-    if CommandLineFormat.commands.appears(in: text.bytes, formats: input.formats) {
+    if !input.usesShortcuts
+      || CommandLineFormat.commands.appears(in: text.bytes, formats: input.formats)
+    {
       readScript(text, isPage: true)
     } else {
       skippedBlocks.append(text)
@@ -145,7 +147,7 @@ struct ScriptReader {
   /// Reads shell commands. `written` holds the files that exist before they run, such as
   /// cloud-init's `write_files`.
   mutating func readScript(_ text: MappedText, isPage: Bool, besides written: [WrittenFile] = []) {
-    for text in skippedBlocks where text.bytes.contains("=") {
+    for text in skippedBlocks where text.bytes.contains("=") || !input.usesShortcuts {
       previousScript = ShellScript(text, after: previousScript)
     }
     skippedBlocks = []
@@ -198,9 +200,8 @@ struct ScriptReader {
       files.host = item.host?.located.value
       installer.note(command)
       let mayBeInstaller = item.source?.isPiped == true || !command.assignments.isEmpty
-      guard mayBeInstaller || command.words.contains(where: Signature.mayNameServer) else {
-        continue
-      }
+      let mayStartServer = mayBeInstaller || command.words.contains(where: Signature.mayNameServer)
+      if input.usesShortcuts, !mayStartServer { continue }
 
       let server =
         item.isWrapper ? nil : K3sCommand(in: command, behind: item.source, installer: installer)

@@ -31,11 +31,8 @@ enum PasteCleanup {
     // A manifest of an unrelated kind is not a paste.
     if !input.isPassedExplicitly, !whole.isRecognized, text.outline.isManifest { return whole }
     // Nor is JSON that no format knows.
-    if !input.isPassedExplicitly, !whole.isRecognized, text.fileExtension == "json",
-      text.looksLikeJSON
-    {
-      return whole
-    }
+    let isSkippable = input.usesShortcuts && !input.isPassedExplicitly && !whole.isRecognized
+    if isSkippable, text.fileExtension == "json", text.looksLikeJSON { return whole }
     // Neither is a file with nothing but valid specs.
     if text.hasOnlySpecs, whole.isValid, LookalikeCharacters.indentation(in: text.file) == nil {
       return whole
@@ -134,7 +131,8 @@ enum PasteCleanup {
     let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
     let isSource =
       TemplateScan.isName(input.file.name) || ["tf", "toml"].contains(input.fileExtension)
-    return !isScript && (input.isPassedExplicitly || !isSource) && input.mayMatchAnyFormat
+    let isSkipped = isSource && input.usesShortcuts && !input.isPassedExplicitly
+    return !isScript && !isSkipped && input.mayMatchAnyFormat
   }
 
   /// Returns whether a YAML or JSON file is evidently not a paste, which saves the slow search for

@@ -12,155 +12,140 @@ extension CheckReport {
   /// The same for a report without summaries, which lacks the clusters that its findings are about.
   package func mergingDuplicates(of clusters: [Cluster]) -> CheckReport {
     guard findings.count > 1 else { return self }
-    // Report a finding in a file shared by several clusters only once, unless it fails only some.
-    var told: [Span: Set<String>] = [:]
-    let findings = findings.filter {
-      told[$0.span, default: []].insert("\($0.rule) \($0.failsRun) \($0.message)").inserted
+
+    var owners: [FileID: Set<Int>] = [:]
+    for (index, cluster) in clusters.enumerated() {
+      for file in cluster.files { owners[file, default: []].insert(index) }
     }
-    // Findings in a file that describes several clusters are not merged.
-    var names: [FileID: MachineNameIndex?] = [:]
-    let affected = Set(findings.map(\.span.file))
-    for (index, cluster) in clusters.enumerated()
-    where !affected.isDisjoint(with: cluster.files) {
-      let own = MachineNameIndex(cluster, index)
-      for file in cluster.files { names[file] = names[file] == nil ? own : .some(nil) }
+    var groups: [DuplicateGroup] = []
+    var indicesByKey: [DuplicateGroup.Key: [Int]] = [:]
+    for finding in findingsOncePerFile {
+      // Findings in a file that describes several clusters are not merged.
+      let owner = owners[finding.span.file].flatMap { $0.count == 1 ? $0.first : nil }
+      let keys = owner.map { DuplicateGroup.Key.all(of: finding, inCluster: $0, files) } ?? []
+      let candidates = keys.lazy.flatMap { (indicesByKey[$0] ?? []).prefix(Self.maxCandidates) }
+      let merged = candidates.first { groups[$0].merge(finding) }
+      if merged == nil { groups.append(DuplicateGroup(finding)) }
+
+      // The duplicates of a merged finding join the same group.
+      let index = merged ?? groups.count - 1
+      for key in keys where indicesByKey[key]?.last != index {
+        indicesByKey[key, default: []].append(index)
+      }
     }
-    var folded: [DuplicateGroup] = []
-    var known: [DuplicateGroup.Key: [(place: Int, copy: DuplicateGroup)]] = [:]
-    for finding in findings {
-      let next = DuplicateGroup(finding, names[finding.span.file] ?? nil, files)
-      let alike = next.keys.lazy.flatMap { (known[$0] ?? []).prefix(Self.maxCandidates) }
-      let place = alike.first { folded[$0.place].mergeDuplicate(next, like: $0.copy) }?.place
-      // Index merged findings too, so that their duplicates join the same group.
-      for key in next.keys { known[key, default: []].append((place ?? folded.count, next)) }
-      if place == nil { folded.append(next) }
-    }
+
     var report = self
-    report.findings = folded.map(\.mergedFinding)
+    report.findings = groups.map(\.mergedFinding)
     return report
+  }
+
+  /// The findings, with only the first of those that several clusters have in a shared file.
+  private var findingsOncePerFile: [Finding] {
+    struct Key: Hashable {
+      let span: Span
+      let identity: FindingIdentity
+      let extent: Int
+      /// The settings by which a cluster misses a requirement.
+      let causes: [Span]
+      let componentTitle: String?
+      let machine: String?
+      let failsRun: Bool
+    }
+
+    var firstClusters: [Key: String?] = [:]
+    return findings.filter { finding in
+      let key = Key(
+        span: finding.span, identity: finding.identity, extent: finding.risk.extent,
+        causes: finding.category == .requirements
+          ? finding.related.map(\.span) + finding.causes : [],
+        componentTitle: finding.componentTitle, machine: finding.machine, failsRun: finding.failsRun
+      )
+      if let first = firstClusters[key] { return first == finding.cluster }
+      firstClusters[key] = .some(finding.cluster)
+      return true
+    }
   }
 
   /// The most candidates compared per key. Bounds the work when many similar findings cannot merge.
   private static let maxCandidates = 16
 }
 
-/// The names of a cluster's machines and load balancers, as they appear in messages.
-private struct MachineNameIndex {
-  let cluster: Int
-  /// Maps each name or address to an ID for its machine or load balancer.
-  private(set) var machineIDs: [String: Int] = [:]
-  /// The etcd cluster titles that messages may start with.
-  let titles: [String]
-
-  init(_ cluster: Cluster, _ index: Int) {
-    self.cluster = index
-    titles = cluster.overrides.isEmpty ? [] : cluster.etcdClusters.map(\.title)
-    for node in cluster.nodes { add(node.name, node.address?.value) }
-    for balancer in cluster.balancers { add(balancer.name, balancer.address?.value) }
-    for set in cluster.flagSets {
-      if case .named(let machine) = set.machines { add(machine, nil) }
-    }
-  }
-
-  private mutating func add(_ name: String, _ address: String?) {
-    let machineID = machineIDs[name] ?? machineIDs.count
-    for name in [name, address].compactMap(\.self)
-    where machineIDs[name] == nil && name.contains(where: { !$0.isNumber }) {
-      machineIDs[name] = machineID
-    }
-  }
-}
-
 /// A finding and its duplicates on other machines.
 private struct DuplicateGroup {
   /// A value that duplicate findings share.
-  struct Key: Hashable {
-    let rule: String
-    let cluster: Int
-    /// The range, when matching components configured on the same line; otherwise `nil`.
-    let place: Span?
-    let text: String
+  enum Key: Hashable {
+    /// One line configures several components or machines.
+    case line(Span, FindingIdentity)
+    /// Several machines have a fault about one item. Without an item, they have the same text at the fault and at
+    /// each related location, apart from their names.
+    case text([String], FindingIdentity, cluster: Int)
+    /// Several flags of one component have the same mistake.
+    case flags(rule: String, componentTitle: String, label: String, cluster: Int)
+
+    static func all(of finding: Finding, inCluster cluster: Int, _ files: FileTexts) -> [Key] {
+      let evidence = finding.groupMessage == nil ? finding.related.map(\.span) : []
+      let texts = ([finding.span] + evidence).map {
+        files.file($0.file)?.text($0) ?? ""
+      }
+      .filter { $0 != finding.machine }
+      let keys: [Key] = [
+        .text(finding.identity.item == nil ? texts : [], finding.identity, cluster: cluster),
+        .line(finding.span, finding.identity.ofAnyComponent),
+      ]
+      guard finding.flag != nil, let title = finding.componentTitle, let label = finding.label
+      else { return keys }
+      return keys + [
+        .flags(rule: finding.rule, componentTitle: title, label: label, cluster: cluster)
+      ]
+    }
   }
 
   private let first: Finding
-  private let text: String
-  /// The names in the message, in order, each with its ID in `machineIDs`.
-  private var names: [(name: String, machineID: Int?)] = []
-  private(set) var keys: [Key] = []
   private var others: [Finding] = []
   private var otherNames: [String] = []
   private var helpTexts: [String]
   private var fixes: [Finding.FixEdits]
 
-  init(_ finding: Finding, _ known: MachineNameIndex?, _ files: FileTexts) {
+  init(_ finding: Finding) {
     first = finding
     fixes = finding.fixes
     helpTexts = finding.help.map { [$0] } ?? []
-    text = files.file(finding.span.file)?.text(finding.span) ?? ""
-    guard let known else { return }
-    var rest = finding.message[...]
-    var pattern = ""
-    if let componentTitle = finding.componentTitle, known.titles.contains(componentTitle) {
-      names.append((componentTitle, nil))
-      rest = rest.dropFirst(componentTitle.count)
-    }
-    while !rest.isEmpty {
-      let word = rest.prefix { character in
-        character.asciiValue.map { $0.isNamePart || $0.isOne(of: "-.") }
-          ?? (character.isLetter || character.isNumber)
-      }
-      if let machineID = known.machineIDs[String(word)] {
-        names.append((String(word), machineID))
-        pattern += "\0"
-      } else {
-        pattern += word
-      }
-      rest = rest[word.endIndex...]
-      if let sign = rest.popFirst() { pattern.append(sign) }
-    }
-    keys = [Key(rule: finding.rule, cluster: known.cluster, place: nil, text: pattern)]
-    guard let componentTitle = finding.componentTitle else { return }
-    let said = String(finding.message.dropFirst(componentTitle.count))
-    keys.append(Key(rule: finding.rule, cluster: known.cluster, place: finding.span, text: said))
-    guard finding.flag != nil, let label = finding.label else { return }
-    keys.append(
-      Key(
-        rule: finding.rule, cluster: known.cluster, place: nil, text: "\(componentTitle): \(label)")
-    )
   }
 
-  /// Merges a duplicate into this finding. Returns `false` if `other` is not a duplicate or its
+  /// Merges a finding that has one of this group's keys. Returns `false` if it is not a duplicate, or if its
   /// fixes cannot be combined.
-  mutating func mergeDuplicate(_ other: DuplicateGroup, like known: DuplicateGroup) -> Bool {
-    guard first.severity == other.first.severity, let name = known.difference(from: other),
+  mutating func merge(_ other: Finding) -> Bool {
+    guard first.severity == other.severity, first.label == other.label,
+      let name = ([first] + others.suffix(Self.maxCompared)).firstResult({
+        Self.name(of: other, repeating: $0)
+      }),
       let fixes = fixes(with: other)
     else { return false }
+
     self.fixes = fixes
-    if let help = other.first.help, !helpTexts.contains(help) { helpTexts.append(help) }
-    others.append(other.first)
+    if let help = other.help, !helpTexts.contains(help) { helpTexts.append(help) }
+    others.append(other)
     if !name.isEmpty, !otherNames.contains(name) { otherNames.append(name) }
     return true
   }
 
-  /// Returns the subject of `other` if that is the only difference, or `nil` if more differs.
-  private func difference(from other: DuplicateGroup) -> String? {
-    let isSameMistake = keys.dropFirst().contains { other.keys.contains($0) }
-    if first.span == other.first.span, isSameMistake { return other.first.componentTitle }
-    if let flag = other.first.flag, flag != first.flag { return isSameMistake ? "--\(flag)" : nil }
-    guard first.help == other.first.help else { return nil }
-    let pairs = Array(zip(names, other.names))
-    guard let place = pairs.firstIndex(where: { $0.name != $1.name }) else {
-      return text == other.text && first.span.file != other.first.span.file ? "" : nil
-    }
-    // Only the subject may differ. If any other name does, the fault is a different one.
-    let (own, its) = pairs[place]
-    let isAlike = pairs.allSatisfy {
-      $0.name == $1.name || $0.machineID == own.machineID && $1.machineID == its.machineID
-    }
-    return place == 0 && isAlike ? its.name : nil
+  /// The most merged findings that a new one is compared with, besides the first.
+  private static let maxCompared = 4
+
+  /// Returns the flag, component or machine on which `other` repeats a finding, or `nil` if it does not. The
+  /// name is empty if only the file differs.
+  private static func name(of other: Finding, repeating known: Finding) -> String? {
+    if let flag = other.flag, flag != known.flag { return "--\(flag)" }
+
+    let title = other.componentTitle == known.componentTitle ? nil : other.componentTitle
+    let machine = other.machine == known.machine ? nil : other.machine
+    if other.span == known.span { return title ?? machine }
+
+    guard other.help == known.help else { return nil }
+    return machine ?? title ?? (other.span.file == known.span.file ? nil : "")
   }
 
-  private func fixes(with other: DuplicateGroup) -> [Finding.FixEdits]? {
+  private func fixes(with other: Finding) -> [Finding.FixEdits]? {
     guard fixes.count == other.fixes.count else { return nil }
     var merged: [Finding.FixEdits] = []
     for (fix, further) in zip(fixes, other.fixes) {

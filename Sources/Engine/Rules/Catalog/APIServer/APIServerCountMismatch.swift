@@ -72,7 +72,7 @@ struct APIServerCountMismatch: Rule {
     var difference = violation(
       "--apiserver-count is \(other.count) on \(other.server.name) but \(first.count) on "
         + "\(first.server.name), so they overwrite each other's kubernetes Service endpoints",
-      of: Component.apiServer.program, other, counters)
+      of: ComponentTitle(.apiServer), other, counters)
     difference.related = [.init("\(first.count) on \(first.server.name)", at: first.span)]
     return [difference]
   }
@@ -80,7 +80,7 @@ struct APIServerCountMismatch: Rule {
   /// Returns a violation whose fix switches all API servers to the lease reconciler at once,
   /// because mixed reconcilers overwrite each other's endpoints.
   private func violation(
-    _ message: String, of componentTitle: String, _ counter: CountSetting,
+    _ message: String, of componentTitle: ComponentTitle, _ counter: CountSetting,
     _ counters: [CountSetting]
   ) -> Violation {
     var violation = Violation(message, of: componentTitle, at: counter.span)

@@ -45,7 +45,7 @@ struct ClientOnOneAPIServer: Rule {
       var violation = Violation(
         "\(client.name) \(client.kind == .joiningAgent ? "reach" : "reaches") the API only through "
           + "\(machine), so \(consequence(for: client.kind)) while \(machine) is down",
-        at: server.span)
+        on: client.machine, at: server.span)
       violation.label = "the address of \(machine)"
       violation.help = "set `\(client.setting)` to \(sharedAddress(of: cluster, for: client))"
       violation.cause = "\(client.name) \(machine)"

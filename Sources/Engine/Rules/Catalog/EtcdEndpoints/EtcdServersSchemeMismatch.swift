@@ -166,6 +166,7 @@ struct EtcdServersSchemeMismatch: Rule {
         "\(urlText) uses http but other etcd endpoints use https, and only one scheme can work"
       }
     var violation = Violation(message, of: view.title(of: server), at: endpoint.text.span)
+    violation.item = first.servedScheme
 
     // Show the member's client URL as evidence, if it has the correct scheme.
     if let servedScheme = first.servedScheme, let clientURL = member?.clientURLs.first,

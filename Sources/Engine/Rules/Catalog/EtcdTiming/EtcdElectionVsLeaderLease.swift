@@ -74,7 +74,9 @@ struct EtcdElectionVsLeaderLease: Rule {
       if isDefault, timeouts.areDefaults { continue }
 
       let title = elector.title([.renewDeadline])
-      violations.append(violation(of: elector, titled: title, at: span, timeouts, in: view))
+      var own = violation(of: elector, titled: title.description, at: span, timeouts, in: view)
+      own.machine = title.machine
+      violations.append(own)
     }
 
     // Components with the default renew deadline share one finding, at the election timeout.

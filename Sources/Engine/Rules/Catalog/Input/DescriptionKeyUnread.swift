@@ -33,16 +33,17 @@ struct DescriptionKeyUnread: Rule {
       guard case .recoveredKey(let recovery) = mark.kind else { continue }
 
       // A slip that was copied to several items is one mistake.
-      let new = violation(ofRecovered: mark, recovery)
-      if let first = all.firstIndex(where: {
-        $0.message == new.message && $0.span.file == new.span.file
-      }) {
-        all[first].merge(new)
-      } else {
-        all.append(new)
-      }
+      var new = violation(ofRecovered: mark, recovery)
+      new.cause = "\(mark.span.file) \(mark.text) \(Self.reading(of: recovery))"
+      all.append(new)
     }
     return all
+  }
+
+  /// Returns what a key was read as, without the edits that depend on its place.
+  private static func reading(of recovery: TextMark.Recovery) -> TextMark.Recovery {
+    guard case .moved(let section, _) = recovery else { return recovery }
+    return .moved(section: section, indentation: [])
   }
 
   private func violation(ofUnread mark: TextMark, _ concern: TextMark.Concern) -> Violation {

@@ -146,14 +146,16 @@ struct FlagPartnerRefused: Rule {
       .flatMap { Self.faults(of: $0, view) } + CoordinationFaults(view: view).violations
   }
 
+  /// Returns a violation for the flags or the values in `items`.
   private static func fault(
-    _ text: String, help: String, at span: Span, _ invocation: Invocation
+    _ text: String, about items: [String], help: String, at span: Span, _ invocation: Invocation
   ) -> Violation {
     var violation = Violation(
       "\(text), so it will not start", of: invocation.component.program, at: span)
     violation.help = help
     violation.failingInvocations = [invocation]
-    violation.cause = violation.message
+    violation.item = items.joined(separator: " ")
+    violation.cause = ([invocation.component.program] + items).joined(separator: " ")
     return violation
   }
 
@@ -171,10 +173,10 @@ struct FlagPartnerRefused: Rule {
       else { return nil }
       return bond.isMutuallyExclusive
         ? fault(
-          "--\(bond.first) conflicts with --\(bond.second)",
+          "--\(bond.first) conflicts with --\(bond.second)", about: [bond.first, bond.second],
           help: "remove either --\(bond.first) or --\(bond.second)", at: sourceRange, invocation)
         : fault(
-          "--\(bond.first) is set without --\(bond.second)",
+          "--\(bond.first) is set without --\(bond.second)", about: [bond.first, bond.second],
           help: "add --\(bond.second), or remove --\(bond.first)", at: sourceRange, invocation)
     }
     return switch invocation.component {
@@ -212,7 +214,7 @@ struct FlagPartnerRefused: Rule {
       let origin = invocation.flag(new) == nil ? ", which kubeadm adds" : ""
       return fault(
         "--\(old.name) conflicts with --\(new)\(gate.map { "=\($0)" } ?? "")\(origin)",
-        help: "remove --\(old.name)", at: old.nameSpan, invocation)
+        about: [old.name, new], help: "remove --\(old.name)", at: old.nameSpan, invocation)
     }
   }
 
@@ -238,32 +240,40 @@ struct FlagPartnerRefused: Rule {
     let isFair =
       invocation.flag("enable-priority-and-fairness").map { $0.flag.text == "true" } ?? true
     let closed = limits.count == 2 && isFair ? limits[0].valueSpan : nil
-    let faults: [(Located<String>, String, String)] =
-      both.map {
-        (
-          $0, "admission plugin \($0.value) is both enabled and disabled",
-          "remove the plugin from --enable-admission-plugins or --disable-admission-plugins"
-        )
-      }
-      + again.map { ($0, "--authorization-mode lists \($0.value) twice", "remove the duplicate") }
-      + alike.map {
-        (
-          $0, "--service-cluster-ip-range has two CIDRs of the same IP family",
-          "list at most one IPv4 CIDR and one IPv6 CIDR"
-        )
-      }
-      + foreign.map {
-        (
-          $0,
-          "the first CIDR in --service-cluster-ip-range is not in the IP family of "
-            + "--advertise-address",
-          networks.count > 1 ? "list the other CIDR first" : "use the same IP family in both flags"
-        )
-      }
-    return faults.map { fault($1, help: $2, at: $0.span, invocation) }
+    func itemFault(_ item: Located<String>, of flags: String..., text: String, help: String)
+      -> Violation
+    {
+      fault(text, about: flags + [item.value], help: help, at: item.span, invocation)
+    }
+    let range = "service-cluster-ip-range"
+    let ofPlugins = both.map {
+      itemFault(
+        $0, of: "enable-admission-plugins",
+        text: "admission plugin \($0.value) is both enabled and disabled",
+        help: "remove the plugin from --enable-admission-plugins or --disable-admission-plugins")
+    }
+    let ofModes = again.map {
+      itemFault(
+        $0, of: "authorization-mode", text: "--authorization-mode lists \($0.value) twice",
+        help: "remove the duplicate")
+    }
+    let ofFamilies = alike.map {
+      itemFault(
+        $0, of: range, text: "--\(range) has two CIDRs of the same IP family",
+        help: "list at most one IPv4 CIDR and one IPv6 CIDR")
+    }
+    let ofAddress = foreign.map {
+      itemFault(
+        $0, of: range, "advertise-address",
+        text: "the first CIDR in --\(range) is not in the IP family of --advertise-address",
+        help: networks.count > 1
+          ? "list the other CIDR first" : "use the same IP family in both flags")
+    }
+    return ofPlugins + ofModes + ofFamilies + ofAddress
       + [closed].compactMap(\.self).map { sourceRange in
         fault(
           "--max-requests-inflight and --max-mutating-requests-inflight are both 0",
+          about: ["max-requests-inflight"],
           help: "remove both flags to use the defaults, 400 and 200", at: sourceRange, invocation)
       }
   }

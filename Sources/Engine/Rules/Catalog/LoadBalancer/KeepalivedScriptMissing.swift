@@ -66,7 +66,7 @@ struct KeepalivedScriptMissing: Rule {
     let others = names.count > 1 ? " (and \(names.count - 1) more)" : ""
     var violation = Violation(
       "\(first.name)\(others) keeps \(address) even if the service behind it is down",
-      at: first.instance.name.span)
+      on: first.name, at: first.instance.name.span)
     violation.label = "no health check"
     if let script = first.instance.ignoredScript {
       violation.notes = ["keepalived ignores weighted scripts in a vrrp_sync_group"]

@@ -49,7 +49,7 @@ struct KubeVIPLeaseThroughVIP: Rule {
         violation.label = "the VIP"
         violation.help = "set \(setting) to the node's own API server, or remove it"
       }
-      violation.cause = violation.help
+      violation.cause = "\(server.value)"
       return violation
     }
   }

@@ -87,7 +87,7 @@ struct LBBackendMissing: Rule {
       {
         violation.help =
           "correct whichever address is wrong, \(typo.host) or \(typo.backend.fact.host)"
-        violation.cause = violation.help
+        violation.cause = "\(typo.host) \(typo.backend.fact.host)"
       }
       let strayNames = backends.filter { $0.isStray && $0.isStrayName }.map(\.fact.host)
       if let help = StrayNames.replacements(
@@ -120,7 +120,8 @@ struct LBBackendMissing: Rule {
     guard !strays.isEmpty, !nodes.isEmpty, let peer else { return nil }
 
     var violation = Violation(
-      "\(balancer.name) and \(peer.name) route to different API servers", at: list)
+      "\(balancer.name) and \(peer.name) route to different API servers", on: balancer.name,
+      at: list)
     violation.label = "only \(balancer.name) lists \(Words.few(strays.map(\.fact.host)))"
     violation.related = nodes.map { .init("only \(peer.name) lists this one", at: $0.span) }
     violation.help = "list the current control-plane nodes on both; `kubectl get nodes` shows them"
@@ -143,8 +144,9 @@ struct LBBackendMissing: Rule {
     let verb = missing.count == 1 ? "is" : "are"
     var violation = Violation(
       "\(balancer.name) routes to \(left == 0 ? "0" : "only \(left)") of \(total)"
-        + (isInferred ? "" : ": \(names) \(verb) missing"), at: list)
+        + (isInferred ? "" : ": \(names) \(verb) missing"), on: balancer.name, at: list)
     violation.label = "does not route to \(names)"
+    violation.item = missing.map { cluster.apiServers[$0].name }.joined(separator: ",")
     violation.subject = balancer.name
     violation.dependsOnNodeCount = left > 0
     violation.risk = Risk(

@@ -56,7 +56,8 @@ struct LBBackendStale: Rule {
       case .surplus(let count): "lists \(count) backends for \(servers)"
       }
 
-    var violation = Violation("\(cluster.title(of: balancer)) \(fault)", at: doubt.span)
+    var violation = Violation(
+      "\(cluster.title(of: balancer)) \(fault)", on: balancer.name, at: doubt.span)
     violation.related =
       cluster.controlPlaneStatedAt.map { [.init("the control-plane nodes", at: $0)] } ?? []
     violation.subject = balancer.name
@@ -96,7 +97,7 @@ struct LBBackendStale: Rule {
         return nil
       }
       var violation = Violation(
-        "\(balancer.name) lists backend \(text.value) twice", at: text.span)
+        "\(balancer.name) lists backend \(text.value) twice", on: balancer.name, at: text.span)
       violation.related = [.init("first listed here", at: place)]
       violation.subject = balancer.name
       violation.help = "correct the address if you meant another machine, or remove the duplicate"
@@ -116,7 +117,7 @@ struct LBBackendStale: Rule {
       let backend = backends[position]
       var violation = Violation(
         "\(balancer.name) routes to \(backend.text.value), which is not an API server",
-        at: backend.text.span)
+        on: balancer.name, at: backend.text.span)
       violation.related = [.init("the control-plane nodes", at: place)]
       violation.subject = balancer.name
       if backend.isStrayName {

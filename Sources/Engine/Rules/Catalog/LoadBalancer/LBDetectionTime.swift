@@ -127,6 +127,7 @@ struct LBDetectionTime: Rule {
         excess.isGracePeriod ? Self.exceedsGracePeriodGrade : Self.exceedsRenewDeadlineGrade
       violation.concernsDefaultValue = !check.isTimingStated
       violation.subject = first.subject
+      violation.machine = first.name
       let quick = view.loadBalancerChecks.filter { item in
         item.check.detection != nil && limit.exceeded(by: item.check) == nil
           && item.check.kind.value == check.kind.value && !isPassive

@@ -42,7 +42,7 @@ struct LBIdleTimeoutShort: Rule {
       let (balancer, time, span) = group[0]
       var violation = Violation(
         "\(balancer.name) closes idle connections after \(DetectionLimit.text(time)), which breaks "
-          + "watches", at: span)
+          + "watches", on: balancer.name, at: span)
       violation.related = group.dropFirst().map { .init("also here", at: $0.span) }
       violation.risk = Risk(extent: Int(Self.minimumIdleTimeout - time) + 1)
       violation.label = "must exceed client-go's 30s ping interval"

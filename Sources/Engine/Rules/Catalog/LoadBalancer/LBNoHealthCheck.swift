@@ -57,7 +57,7 @@ struct LBNoHealthCheck: Rule {
         }
       var violation = Violation(
         "\(item.name) has no health check for \(backends), so it keeps routing to "
-          + "\(count == 1 ? "that backend" : "them") after a failure", at: span)
+          + "\(count == 1 ? "that backend" : "them") after a failure", on: item.name, at: span)
       violation.label = "no health check"
       violation.related = item.backends.compactMap { backend in
         guard let place = backend.check?.kind.span, place != span else { return nil }

@@ -66,7 +66,8 @@ struct LBOutOfReach: Rule {
         else { return nil }
         var violation = Violation(
           "\(balancer.name) does not listen on the endpoint \(endpoint.value), so clients cannot "
-            + "connect", at: mismatch.span)
+            + "connect", on: balancer.name, at: mismatch.span)
+        violation.item = endpoint.value
         violation.label = "listens here"
         violation.related = [.init("clients connect here", at: endpoint.span)]
         violation.help = "bind the endpoint's port on all addresses"
@@ -125,7 +126,7 @@ struct LBOutOfReach: Rule {
 
       var violation = Violation(
         "\(balancer.name) routes to port \(ports[0]), but kubeadm starts an API server on port \(port.value)",
-        at: first.text.span)
+        on: balancer.name, at: first.text.span)
       violation.related = [.init("kube-apiserver listens here", at: port.span)]
       violation.help =
         "change the backend port to \(port.value) for every node that was set up with that port"
@@ -162,13 +163,13 @@ struct LBOutOfReach: Rule {
       let hasNoListener = mismatch.value == .hasNoListener
       var violation = Violation(
         "\(balancer.name) \(hasNoListener ? "does not listen on any port" : "has no backend for this frontend")"
-          + ", so clients cannot connect", at: mismatch.span)
+          + ", so clients cannot connect", on: balancer.name, at: mismatch.span)
       violation.label = hasNoListener ? "no `bind`" : "no `default_backend`"
       violation.help =
         hasNoListener
         ? "add `bind *:6443`" : "add a `default_backend` that names the API server backend"
       violation.grade = Self.shut
-      violation.cause = violation.label
+      violation.cause = "\(mismatch.value)"
       return violation
     }
   }
@@ -229,7 +230,7 @@ struct LBOutOfReach: Rule {
       var violation = Violation(
         "\(balancer.name) routes to \(backend.text.value), but kube-apiserver\(node) listens "
           + (listener.address.map { "only on \($0)" } ?? "on port \(listener.port)"),
-        at: backend.text.span)
+        on: balancer.name, at: backend.text.span)
       violation.label = "connection refused"
       violation.related = same.dropFirst().map { .init("also here", at: $0.1.text.span) }
       violation.related +=

@@ -48,7 +48,7 @@ struct LBRouteNeverMatches: Rule {
           + (isCertain
             ? "never matches in TCP mode, so clients cannot reach them"
             : "rarely matches, because HAProxy does not wait for the SNI"),
-        at: fault.span)
+        on: balancer.name, at: fault.span)
       violation.label =
         switch fault.value {
         case .needsHTTP: "the HTTP request is encrypted"
@@ -60,7 +60,7 @@ struct LBRouteNeverMatches: Rule {
         ? "match on req.ssl_sni, after \(Self.exampleInspectDelay)"
         : "add \(Self.exampleInspectDelay)"
       violation.grade = isCertain ? nil : Self.raceConditionGrade
-      violation.cause = violation.label
+      violation.cause = "\(fault.value)"
       return violation
     }
   }
@@ -85,7 +85,7 @@ struct LBRouteNeverMatches: Rule {
     var violation = Violation(
       "\(balancer.name) routes to the API servers only by server name (SNI), but "
         + (endpoint == nil ? "k3s and RKE2 agents" : "clients of an IP address") + " send none",
-      at: place)
+      on: balancer.name, at: place)
     violation.related = [.init("clients connect here", at: address.span)]
     violation.help = "make the API servers the `default_backend`, or give them their own port"
     violation.grade = Self.raceConditionGrade

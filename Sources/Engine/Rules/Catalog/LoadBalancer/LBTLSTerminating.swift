@@ -89,7 +89,7 @@ struct LBTLSTerminating: Rule {
         "\(balancer.name) "
           + (balancer.mismatch.map { Self.connectionFailure($0.value) }
             ?? tlsTerminationPhrase(balancer)),
-        at: sign)
+        on: balancer.name, at: sign)
       let announces = balancer.mismatch?.value == .announces
       let awaits = balancer.mismatch?.value == .awaitsHeader
       violation.label =

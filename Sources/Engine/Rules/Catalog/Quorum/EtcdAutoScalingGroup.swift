@@ -33,7 +33,7 @@ struct EtcdAutoScalingGroup: Rule {
 
       var violation = Violation(
         "instance group \(group.name.value) allows \(size.value) machines, but kOps requires "
-          + "exactly 1 per etcd member", at: size.span)
+          + "exactly 1 per etcd member", on: group.name.value, at: size.span)
       violation.label = "must be 1"
       violation.related = [.init("instance group defined here", at: group.name.span)]
       violation.help = "set minSize and maxSize to 1, and create one instance group per etcd member"

@@ -355,7 +355,7 @@ struct EtcdInitialClusterMismatch: Rule {
       }
       guard let firstPeer = rejectedPeers.first else { continue }
 
-      let peerNames = Words.few(rejectedPeers.map { $0.name.value ?? $0.title })
+      let peerNames = Words.few(rejectedPeers.map { $0.name.value ?? $0.title.description })
       let verb = rejectedPeers.count == 1 ? "starts" : "start"
       let pronoun = rejectedPeers.count == 1 ? "it" : "them"
       var violation = Violation(

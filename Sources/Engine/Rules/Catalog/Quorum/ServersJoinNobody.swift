@@ -152,7 +152,7 @@ struct ServersJoinNobody: Rule {
 
     var violation = Violation(
       "\(server.machine) has no `server` setting, so on an empty disk it starts a separate cluster",
-      at: server.place)
+      on: server.machine, at: server.place)
     violation.subject = server.machine
 
     // k3s accepts joins on the API port, whereas RKE2 has a separate supervisor port.
@@ -263,7 +263,8 @@ struct ServersJoinNobody: Rule {
       return missingOptionViolation(of: server, option: option, in: cluster)
     case .isSingle(let option):
       var violation = Violation(
-        "no server can join \(server.machine) because it starts with \(option)", at: server.place)
+        "no server can join \(server.machine) because it starts with \(option)", on: server.machine,
+        at: server.place)
       violation.help = "remove \(option)"
       return violation
     case .joinAddressUnreachable(let correctAddress):
@@ -276,7 +277,8 @@ struct ServersJoinNobody: Rule {
     of server: SeparateServer, option: String, in cluster: Cluster
   ) -> Violation {
     var violation = Violation(
-      "no server can join \(server.machine) because it starts without \(option)", at: server.place)
+      "no server can join \(server.machine) because it starts without \(option)",
+      on: server.machine, at: server.place)
     violation.subject = server.machine
 
     // If several servers lack the option, adding it to each would start several clusters.
@@ -301,7 +303,8 @@ struct ServersJoinNobody: Rule {
       correctAddress == nil
       ? "the join address is its own address" : "no server accepts joins at this address"
     var violation = Violation(
-      "\(server.machine) cannot join the cluster: \(reason)", at: server.place)
+      "\(server.machine) cannot join the cluster: \(reason)", on: server.machine, at: server.place)
+    violation.item = correctAddress
     violation.grade = Self.wrongJoinAddressGrade
     violation.help =
       "set the join address to \(correctAddress ?? "the address of the first server")"

@@ -72,11 +72,11 @@ struct FeatureGateRefused: Rule {
       by: invocations, view.cluster.flagSets[index], stated.release)
     let gate = Gate(item.value)
     let others = gate.component.isEmpty ? [] : view.items(of: flag).map { Gate($0.value) }
-    guard
-      let fault = prefixFault(gate, among: others, stated.release)
-        ?? fault(gate, stated.release, lockedAsIn: emulatedRelease)
+    let ofPrefix = prefixFault(gate, among: others, stated.release)
+    guard let fault = ofPrefix ?? fault(gate, stated.release, lockedAsIn: emulatedRelease)
     else { return nil }
     var violation = Violation("\(stated.program) \(fault.text)", at: item.span)
+    violation.item = ofPrefix == nil ? item.value : String(gate.component)
     violation.grade = fault.isCertain ? nil : Self.unknownVersionGrade
     violation.isUnknownName = GateTable.known[gate.name] == nil
     violation.isTypo = Typo.isLikely(gate.name, among: GateTable.known.keys)
