@@ -98,7 +98,7 @@ struct EtcdServersLocalhostNoMember: Rule {
     let etcd = view.cluster.etcd
     var violation = Violation(
       "\(Component.apiServer.program) on \(server.name) cannot reach etcd at "
-        + "\(endpoint.text.value): \(reason)", at: endpoint.text.span)
+        + "\(endpoint.text.value): \(reason)", on: server.name, at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
     // The finding is as certain as the member list. Without members, it rests on the spec's
     // statement that etcd is external.

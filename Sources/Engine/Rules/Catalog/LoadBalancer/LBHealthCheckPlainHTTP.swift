@@ -66,7 +66,7 @@ struct LBHealthCheckPlainHTTP: Rule {
       var violation = Violation(
         "\(checks.names) \(checks.isSingular ? "probes" : "probe") over HTTP but kube-apiserver serves "
           + "HTTPS, so "
-          + checks.loss(in: view.cluster), at: span)
+          + checks.loss(in: view.cluster), on: checks[0].name, at: span)
       violation.label = "health check without TLS"
       if checks.failOpen { violation.grade = .failsOpen }
       let changes = checks.map { Self.change($0, view.cluster) }
