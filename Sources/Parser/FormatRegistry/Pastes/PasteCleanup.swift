@@ -125,12 +125,18 @@ enum PasteCleanup {
     return isBetter ? result : nil
   }
 
-  /// Rules out a script, whose commands only resemble a terminal session, a scanned template or source file,
-  /// and text that no format can read.
+  /// The extensions of source code, of diagrams and of encrypted files.
+  private static let extensionsWithoutPastes: Set = [
+    "tf", "toml", "mermaid", "excalidraw", "drawio", "age", "asc",
+  ]
+
+  /// Rules out a script, whose commands only resemble a terminal session, a scanned template, dotfile or source
+  /// file, and text that no format can read.
   private static func mayBeReadablePaste(_ input: FormatInput) -> Bool {
     let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
     let isSource =
-      TemplateScan.isName(input.file.name) || ["tf", "toml"].contains(input.fileExtension)
+      TemplateScan.isName(input.file.name) || input.file.name.hasPrefix(".")
+      || extensionsWithoutPastes.contains(input.fileExtension)
     let isSkipped = isSource && input.usesShortcuts && !input.isPassedExplicitly
     return !isScript && !isSkipped && input.mayMatchAnyFormat
   }

@@ -71,7 +71,7 @@ package struct WordScanner: Sendable {
   static let minLength = 3
   /// The size from which a text is likely to repeat its words.
   static let longText = 4096
-  private static let hashBits: UInt32 = 16
+  private static let hashBits = 16
   /// The number of hashes that share a slot.
   private static let slotWidth = 16
 
@@ -87,11 +87,11 @@ package struct WordScanner: Sendable {
     for word in words where wordIDs.insert(word.id).inserted {
       let start = letters.count
       letters += word.text.utf8
-      var best = (start: start, gram: UInt32(0), score: Int.min)
+      var best = (start: start, gram: 0, score: Int.min)
       for first in start...max(start, letters.count - 4) {
-        var (gram, score) = (UInt32(0), 0)
+        var (gram, score) = (0, 0)
         for place in first..<min(first + 4, letters.count) {
-          gram |= UInt32(letters[place]) << (8 * (place - first))
+          gram |= Int(letters[place]) << (8 * (place - first))
           if ByteSearch.isRare(letters[place]) { score += 1 }
         }
         // Dozens of words contain `kube`, and a shared hash would compare them all.
@@ -99,7 +99,7 @@ package struct WordScanner: Sendable {
         if score > best.score { best = (first, gram, score) }
       }
       // Any byte may follow a word of three.
-      for last in 0..<UInt32(letters.count - start > Self.minLength ? 1 : 16) {
+      for last in 0..<(letters.count - start > Self.minLength ? 1 : 16) {
         let hash = Self.hash(best.gram | last << 24)
         let slot = hash / Self.slotWidth
         marks[hash] = 1
@@ -113,9 +113,10 @@ package struct WordScanner: Sendable {
     }
   }
 
-  /// Hashes four bytes in any letter case. Only half of the last one counts, so a word of three needs only 16 entries.
-  @inline(__always) private static func hash(_ gram: UInt32) -> Int {
-    Int(((gram | 0x2020_2020) &* (0x9E37_79B1 &<< 4)) &>> (32 &- hashBits))
+  /// Hashes the four low bytes, in any letter case, to `hashBits` bits. Only half of the last byte counts, so a word
+  /// of three needs only 16 entries.
+  @inline(__always) private static func hash(_ gram: Int) -> Int {
+    (((gram | 0x2020_2020) &* 0xE377_9B10) & 0xFFFF_FFFF) &>> 16
   }
 
   /// Returns whether a scan can find the word.
@@ -141,7 +142,7 @@ package struct WordScanner: Sendable {
       }
 
       // Only a word of three can start at the last position.
-      let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+      let tail = text[last...].reversed().reduce(0) { $0 << 8 | Int($1) }
       addWords(withHash: Self.hash(tail), at: last, in: text, to: found)
     }
     return found
@@ -171,9 +172,8 @@ package struct WordScanner: Sendable {
   @inline(__always) private static func hash(at place: Int, in text: UnsafeBufferPointer<UInt8>)
     -> Int
   {
-    hash(
-      UnsafeRawBufferPointer(text).loadUnaligned(fromByteOffset: place, as: UInt32.self)
-        .littleEndian)
+    let bytes = UnsafeRawBufferPointer(text).loadUnaligned(fromByteOffset: place, as: UInt32.self)
+    return hash(Int(bytes.littleEndian))
   }
 
   /// Returns the next position whose hash is marked, or else the first with fewer than four bytes left.
@@ -185,18 +185,17 @@ package struct WordScanner: Sendable {
       guard let base = UnsafeRawPointer(text.baseAddress), let marks = marks.baseAddress else {
         return last
       }
-      @inline(__always) func mark(at place: Int) -> UInt8 {
-        marks[hash(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)]
-      }
 
       var place = start
-      // Few hashes are marked, so four positions share one branch.
-      while place &+ 4 < last,
-        mark(at: place) | mark(at: place &+ 1) | mark(at: place &+ 2) | mark(at: place &+ 3) == 0
-      {
+      // Few hashes are marked, so four positions share one load and one branch.
+      while place &+ 5 <= last {
+        let bytes = base.loadUnaligned(fromByteOffset: place, as: Int.self).littleEndian
+        let first = marks[hash(bytes)] | marks[hash(bytes &>> 8)]
+        let second = marks[hash(bytes &>> 16)] | marks[hash(bytes &>> 24)]
+        if first | second != 0 { break }
         place &+= 4
       }
-      while place < last, mark(at: place) == 0 { place &+= 1 }
+      while place < last, marks[hash(at: place, in: text)] == 0 { place &+= 1 }
       return place
     }
   }

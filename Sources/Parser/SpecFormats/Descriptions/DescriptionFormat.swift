@@ -94,8 +94,8 @@ package enum DescriptionFormat: Format {
     }
   }
 
-  /// Returns whether any key passes a test, which is also told whether the value is a mapping. A file that
-  /// is too deep to search is assumed to have one. Large files repeat their keys, so each is tested once.
+  /// Returns whether any key passes a test, which is also told whether the value is a mapping. Large files repeat
+  /// their keys, so each is tested once.
   private static func hasKey(in input: FormatInput, where test: (String, Bool) -> Bool) -> Bool {
     var tested: [Bool: Set<String>] = [:]
     func passes(_ key: String, isMapping: Bool) -> Bool {
@@ -104,8 +104,7 @@ package enum DescriptionFormat: Format {
     }
 
     func search(_ node: DataNode, depth: Int) -> Bool {
-      guard depth < maxDepth else { return true }
-      guard !node.isAlias else { return false }
+      guard depth < maxDepth, !node.isAlias else { return false }
       return node.children.contains { search($0, depth: depth + 1) }
         || node.writtenEntries.contains { key, value in
           passes(key.text, isMapping: value.kind == .mapping) || search(value, depth: depth + 1)

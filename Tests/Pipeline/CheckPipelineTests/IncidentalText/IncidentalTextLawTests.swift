@@ -47,6 +47,34 @@ import Testing
 
   @Test(arguments: [
     (
+      "README.md",
+      "# Setup\n```sh\nLEASE=5s\n```\n```\nname: a\n```\n```sh\nkube-scheduler --leader-elect-lease-duration=$LEASE\n```\n"
+    ),
+    (
+      "README.md",
+      "Copy k3s.yaml, run etcdctl, and then:\n\n    kube-scheduler --leader-elect=false\n"
+    ),
+    ("up.sh", "apt-get update\ncurl -sfL https://get.k3s.io | sh -s - server --cluster-init\n"),
+    ("up.sh", "BIN=/opt/bin/kube-scheduler\n$BIN --leader-elect-lease-duration=5s\n"),
+    (
+      "ps.txt",
+      "root 71 1 0 10:00 ? 00:00:01 /opt/etcd-v3.5.9/etcd --name=a --election-timeout=100\n"
+    ),
+    ("main.tf", "# $ kubectl get nodes\nlocals {\n  etcd = \"stacked\"\n}\n"),
+    (".bashrc", "alias members='etcdctl member list'\n$ etcd --version\n"),
+    ("report.json", #"{"etcd": {"history": ["$ kube-scheduler --leader-elect=false"]}}"#),
+  ])
+  func `the shortcuts of scripts, pages and pastes change no answer`(path: String, text: String)
+    throws
+  {
+    var options = Options()
+    options.usesShortcuts = false
+    let files = [(path: path, text: text)]
+    expectSame(try LawCase(path, files), try LawCase(path, files, options: options))
+  }
+
+  @Test(arguments: [
+    (
       "etcd.json",
       #"{"schemaVersion": 39, "panels": [{"name": "a", "masters": 3, "etcd": "stacked"}]}"#
     ),
