@@ -130,6 +130,9 @@ import Testing
     edit(
       "create.sh", "for i in 1⟦ 2 3|⟧; do\n  launch worker-$i\n  join master-1\ndone", fails: false),
     edit("create.sh", "COUNT=⟦3|1⟧", fails: false),
+    edit("vms.tf", "dns {\n  servers = [\"10.0.0.53\"⟦, \"10.0.1.53\"|⟧]\n}", fails: false),
+    edit(
+      "patches/all.yaml", "cluster:\n  ⟦allowSchedulingOnControlPlanes: false|id: a⟧", fails: false),
     edit(
       "Vagrantfile", "# The ⟦masters|nodes⟧\nmaster.vm.box = \"debian/⟦bookworm|trixie⟧\"",
       fails: false),

@@ -137,8 +137,7 @@ struct UnevaluatedLines {
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
       compared: lines(of: side.reading.models.flatMap(\.topologySpans)).union(counts),
       isReadInPart: isReadInPart,
-      comparesMachines: isReadInPart && !Self.isScript(file)
-        && readings[file.id]?.documents.isEmpty == false)
+      comparesMachines: isReadInPart && listsMachines(file))
   }
 
   /// Returns the line that gives the number of a Terraform resource, or the default of a variable.
@@ -188,9 +187,13 @@ struct UnevaluatedLines {
     readings[file.id]?.documents.contains { $0.part.format == .haplan || $0.part.isLive } == true
   }
 
-  private static func isScript(_ file: SourceFile) -> Bool {
-    file.bytes.starts(with: "#!".utf8)
+  /// Returns whether a used file is in a format whose machines are all read, unlike a script or a file of variables.
+  private func listsMachines(_ file: SourceFile) -> Bool {
+    let isScript =
+      file.bytes.starts(with: "#!".utf8)
       || [".sh", ".bash", ".env", "Vagrantfile"].contains(where: file.path.hasSuffix)
+    if isScript || file.path.hasSubstring("_vars/") { return false }
+    return readings[file.id]?.documents.isEmpty == false || PathClassifier.isInventory(file.path)
   }
 }
 

@@ -16,6 +16,8 @@ package struct TopologyLines {
 
   /// The keys whose value belongs to the key above, or to the name beside them.
   private static let genericKeys: Set = ["default", "value"]
+  /// The keys below which `servers` are not those of k3s.
+  private static let keysOfOtherServers: Set = ["dns", "ntp", "time"]
   /// The limit on the lines below one key that a change to the key affects.
   private static let maxBlockLength = 200
 
@@ -68,6 +70,9 @@ package struct TopologyLines {
     let keys = keyPath(of: line)
     // A Terraform output only reports.
     if keys.last?.names.first?.text == "output" { return nil }
+    if keys.contains(where: { Self.keysOfOtherServers.contains($0.names.first?.text ?? "") }) {
+      return nil
+    }
     return valueStake(statement, at: line, below: keys) ?? entryStake(statement, below: keys)
       ?? overlayStake(statement) ?? mentionStake(statement)
   }
@@ -131,7 +136,7 @@ package struct TopologyLines {
 
     let items = statement.items
     let isList = key.isList || key.text == "for_each" || statement.addresses.count > 1
-    if isList, items.count > (role == .loadBalancers ? 1 : 0) {
+    if isList, statement.boolean == nil, items.count > (role == .loadBalancers ? 1 : 0) {
       return TopologyStake(kind: role, form: form, amount: items.count, names: items)
     }
     if key.isCount { return expression }
