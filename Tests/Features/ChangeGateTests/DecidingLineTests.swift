@@ -185,6 +185,10 @@ import Testing
       "hosts.ini",
       "[kube_control_plane]\ncp1\ncp2\ncp3\n[etcd⟦]\ncp1\ncp2\ncp3|:children]\nkube_control_plane⟧",
       fails: false, beside: [:]),
+    edit(
+      "site.yml",
+      "- name: Set up ⟦the masters|kubeadm⟧\n  hosts: all\n  tasks:\n    - shell: kubeadm init --control-plane-endpoint 10.5.0.9:6443",
+      fails: false),
     GateRow(
       "an evaluated count moves to a variable file", ["main.tf": terraform],
       [

@@ -51,6 +51,15 @@ import Testing
     "nodes.txt": "NAME STATUS ROLES AGE VERSION\n"
       + (1...5).map { "cp\($0) Ready control-plane 9d v1.33.1\n" }.joined()
   ]
+  private static let staleNodes = savedNodes + .policy("ignore: [conflicting-facts]")
+
+  private static func besideCluster(keepalived: String) -> Files {
+    [
+      "shop/cluster.yaml": "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\n",
+      "edge/keepalived.conf": keepalived,
+    ]
+  }
+
   private static let withVIP = Files.spec(
     "controlPlane: {count: 3}", "etcd: stacked", "loadBalancers: [{kind: kube-vip, vip: 10.5.0.9}]")
 
@@ -106,18 +115,17 @@ import Testing
     GateRow(
       "a node of a fatal zone loses its label", spec(zones: ["a", "b", "b"]),
       spec(zones: ["a", "b", nil]),
-      fails: false),
+      fails: true, says: ["new warning[failure-domain-unset]"], omits: ["zones that can be lost"]),
     GateRow(
       "a fragment is no longer read",
-      [
-        "scheduler.yaml":
-          "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
-      ],
-      ["scheduler.yaml": "profiles: []\n"], fails: false),
+      besideCluster(
+        keepalived: "vrrp_instance kube_api {\n  virtual_ipaddress {\n    10.5.0.9\n  }\n}\n"),
+      besideCluster(keepalived: "include /etc/keepalived/conf.d/*.conf\n"), fails: false,
+      says: ["(removed)"]),
     GateRow(
-      "a comment accepts the finding that saved output hides", .inventory(nodes: 5) + savedNodes,
-      Files.inventory(nodes: 2).mapValues { "# haplan: ignore-file[regression] moving out\n" + $0 }
-        + savedNodes,
+      "a comment accepts a cut that saved output hides", .inventory(nodes: 5) + staleNodes,
+      Files.inventory(nodes: 3).mapValues { "# haplan: ignore-file[regression] moving out\n" + $0 }
+        + staleNodes,
       fails: false, says: ["all regressions accepted"]),
     GateRow(
       "saved output does not hide a cut in a file of two clusters", fleet(nodes: 5) + savedNodes,

@@ -30,7 +30,7 @@ struct UnevaluatedLines {
     let compared: Set<Int>
     /// Whether a cluster has facts from the file.
     let isReadInPart: Bool
-    /// Whether the file's format lists machines, so that only its variables can go unread.
+    /// Whether only the file's variables can go unread, and not the machines that it names.
     let comparesMachines: Bool
 
     /// Returns the stake of a line, unless it is compared.
@@ -137,7 +137,7 @@ struct UnevaluatedLines {
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
       compared: lines(of: side.reading.models.flatMap(\.topologySpans)).union(counts),
       isReadInPart: isReadInPart,
-      comparesMachines: isReadInPart && listsMachines(file))
+      comparesMachines: isReadInPart && !Self.mayListUnreadMachines(file))
   }
 
   /// Returns the line that gives the number of a Terraform resource, or the default of a variable.
@@ -187,13 +187,11 @@ struct UnevaluatedLines {
     readings[file.id]?.documents.contains { $0.part.format == .haplan || $0.part.isLive } == true
   }
 
-  /// Returns whether a used file is in a format whose machines are all read, unlike a script or a file of variables.
-  private func listsMachines(_ file: SourceFile) -> Bool {
-    let isScript =
-      file.bytes.starts(with: "#!".utf8)
+  /// Returns whether a file is a script or has Ansible variables. In any other, a machine's name is a fact or only
+  /// refers to one, as in a play's `hosts`.
+  private static func mayListUnreadMachines(_ file: SourceFile) -> Bool {
+    file.bytes.starts(with: "#!".utf8) || file.path.hasSubstring("_vars/")
       || [".sh", ".bash", ".env", "Vagrantfile"].contains(where: file.path.hasSuffix)
-    if isScript || file.path.hasSubstring("_vars/") { return false }
-    return readings[file.id]?.documents.isEmpty == false || PathClassifier.isInventory(file.path)
   }
 }
 

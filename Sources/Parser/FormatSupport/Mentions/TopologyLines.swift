@@ -108,6 +108,11 @@ package struct TopologyLines {
     }
     guard !statement.isOtherSize(key), !key.isAboutOtherSubject else { return nil }
 
+    // A play's `hosts` refer to an inventory's groups.
+    if key.text == "hosts", !statement.value.hasPrefix("["), statement.addresses.isEmpty {
+      return nil
+    }
+
     let path = (keys.map(\.text) + [key.text]).joined(separator: "/").filter { !$0.isWhitespace }
     let form = TopologyStake.Form.value(key: path)
     let role =
