@@ -119,7 +119,9 @@ import Testing
     GateRow(
       "a fragment is no longer read",
       besideCluster(
-        keepalived: "vrrp_instance kube_api {\n  virtual_ipaddress {\n    10.5.0.9\n  }\n}\n"),
+        keepalived:
+          "vrrp_instance kube_api {\n  interface eth0\n  virtual_router_id 51\n  virtual_ipaddress {\n    10.5.0.9\n  }\n}\n"
+      ),
       besideCluster(keepalived: "include /etc/keepalived/conf.d/*.conf\n"), fails: false,
       says: ["(removed)"]),
     GateRow(
