@@ -67,7 +67,8 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
     if let own = member.instance.unicastSource,
       let entry = peers.value.first(where: { HostName.key($0.value) == HostName.key(own.value) })
     {
-      var violation = Violation("\(member.name) lists itself in unicast_peer", on: member.name, at: entry.span)
+      var violation = Violation(
+        "\(member.name) lists itself in unicast_peer", on: member.name, at: entry.span)
       violation.related = [.init("\(member.name)'s own address", at: own.span)]
       violation.help = "list only the other machines in unicast_peer"
       violation.grade = Self.ownAddressGrade
