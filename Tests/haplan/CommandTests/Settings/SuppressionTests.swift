@@ -31,7 +31,8 @@ import Testing
     let comment = "# haplan: ignore[etcd-two-members]\n"
     let run = try rules(Specs.twoMembers + String(repeating: comment, count: 10_000))
     #expect(run.filter { $0 == "unused-suppression" }.count == 10_000)
-    let words = (1...10_000).map { "\(comment)  --x\($0)=1 \\\n" }.joined()
+    let comments = String(repeating: comment, count: 10)
+    let words = (1...1000).map { "\(comments)  --x\($0)=1 \\\n" }.joined()
     let command = try rules("kube-scheduler \\\n\(words)  --y=1\n", name: "c.sh")
     #expect(!command.contains("etcd-two-members"))
   }
