@@ -63,6 +63,11 @@ import Testing
       "patches/size.yaml", "kind: TalosControlPlane\nspec:\n  version: v1⟦|\n  replicas: 1⟧",
       fails: true),
     edit("create.sh", "MASTERS=⟦3|$1⟧", fails: true),
+    edit("patches/hosts.yaml", "masters:\n  hosts: oak⟦,elm,ash|⟧", fails: true),
+    edit("patches/hosts.yaml", "masters:\n  hosts: master-1⟦,master-2|⟧", fails: true),
+    edit("patches/net.yaml", "dns:\n  domain: a⟦\n  api_vip: 10.0.0.9|⟧", fails: true),
+    edit("create.sh", "time (\n  MASTERS=⟦3|1⟧\n)", fails: true),
+    edit("etcd.env", "ETCD_NAME=cp1\nETCD_ELECTION_TIMEOUT=1000\nETCD_COUNT=⟦3|1⟧", fails: true),
     edit("create.sh", "MASTERS=${MASTERS:-⟦3|1⟧}", fails: true),
     edit("create.sh", "⟦MASTERS=3|CP_COUNT=1⟧", fails: true),
     edit("create.sh", "for i in $(seq 1 ⟦3|2⟧); do launch master-$i; done", fails: true),
@@ -130,6 +135,7 @@ import Testing
     edit(
       "create.sh", "for i in 1⟦ 2 3|⟧; do\n  launch worker-$i\n  join master-1\ndone", fails: false),
     edit("create.sh", "COUNT=⟦3|1⟧", fails: false),
+    edit("patches/time.yaml", "time:\n  servers:\n    - ntp-a⟦\n    - ntp-b|⟧", fails: false),
     edit("vms.tf", "dns {\n  servers = [\"10.0.0.53\"⟦, \"10.0.1.53\"|⟧]\n}", fails: false),
     edit(
       "patches/all.yaml", "cluster:\n  ⟦allowSchedulingOnControlPlanes: false|id: a⟧", fails: false),

@@ -51,7 +51,7 @@ struct StakeLosses {
   func addedCounts(of edit: FileEdit) -> Set<Int> {
     let path = edit.path.lowercased()
     guard path.hasSubstring("patch") || path.hasSubstring("overlay"), edit.new?.topology != nil,
-      edit.new?.isReadInPart == false
+      edit.new?.comparesMachines == false
     else { return [] }
 
     let largest = diff.base.reading.models.map(\.controlPlaneNodes.count).reduce(3, max)

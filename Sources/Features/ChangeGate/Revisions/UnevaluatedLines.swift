@@ -126,18 +126,25 @@ struct UnevaluatedLines {
       settings[line] = [Setting(value: code[line])]
     }
 
-    let counts = lines(of: comparedCounts + side.reading.models.compactMap(\.controlPlaneStatedAt))
-      .flatMap {
-        [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
-      }
+    // One line of a script can have several statements, so a fact on it may stand beside a count.
+    let isScript = Self.isScript(file)
+    let models = side.reading.models
+    let facts = models.flatMap(\.topologySpans) + (isScript ? [] : models.flatMap(\.settingSpans))
+    let statedCounts = comparedCounts + (isScript ? [] : models.compactMap(\.controlPlaneStatedAt))
+    let counts = lines(of: statedCounts).flatMap {
+      [$0, Self.lineOfCount(inBlockAt: $0, of: file) ?? $0]
+    }
+
+    // Outside scripts and Ansible's variables, a machine's name is a fact or only refers to one.
+    let mayListUnreadMachines = isScript || file.path.hasSubstring("_vars/")
     let isReadInPart = !isListed && usedFiles.contains(file.id)
     return File(
       source: file, code: code, settingNames: unknown + mentions.map(\.span), settings: settings,
       topology: isListed || mayCreateMachines(file)
         ? TopologyLines(in: file, isAboutControlPlane: isListed) : nil,
-      compared: lines(of: side.reading.models.flatMap(\.topologySpans)).union(counts),
+      compared: lines(of: facts).union(counts),
       isReadInPart: isReadInPart,
-      comparesMachines: isReadInPart && !Self.mayListUnreadMachines(file))
+      comparesMachines: isReadInPart && !mayListUnreadMachines)
   }
 
   /// Returns the line that gives the number of a Terraform resource, or the default of a variable.
@@ -187,20 +194,22 @@ struct UnevaluatedLines {
     readings[file.id]?.documents.contains { $0.part.format == .haplan || $0.part.isLive } == true
   }
 
-  /// Returns whether a file is a script or has Ansible variables. In any other, a machine's name is a fact or only
-  /// refers to one, as in a play's `hosts`.
-  private static func mayListUnreadMachines(_ file: SourceFile) -> Bool {
-    file.bytes.starts(with: "#!".utf8) || file.path.hasSubstring("_vars/")
+  private static func isScript(_ file: SourceFile) -> Bool {
+    file.bytes.starts(with: "#!".utf8)
       || [".sh", ".bash", ".env", "Vagrantfile"].contains(where: file.path.hasSuffix)
   }
 }
 
 extension Cluster {
-  /// The places that give the control-plane nodes, the addresses and the flags.
+  /// The places that name the control-plane nodes and the VIPs.
   fileprivate var topologySpans: [Span] {
-    let machines = controlPlaneNodes.filter { !$0.isUnnamed }.map(\.span)
-    let addresses = balancers.compactMap(\.vip?.span) + [endpoint?.span].compactMap(\.self)
+    controlPlaneNodes.filter { !$0.isUnnamed }.map(\.span) + balancers.compactMap(\.vip?.span)
+  }
+
+  /// The places that give the endpoint, the backends and the flags.
+  fileprivate var settingSpans: [Span] {
     let backends = balancers.flatMap(\.listedBackends).map(\.text.span)
-    return machines + addresses + backends + flagSets.flatMap(\.flags).map(\.valueSpan)
+    return [endpoint?.span].compactMap(\.self) + backends
+      + flagSets.flatMap(\.flags).map(\.valueSpan)
   }
 }

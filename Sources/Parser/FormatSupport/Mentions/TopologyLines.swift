@@ -70,14 +70,26 @@ package struct TopologyLines {
     let keys = keyPath(of: line)
     // A Terraform output only reports.
     if keys.last?.names.first?.text == "output" { return nil }
-    if keys.contains(where: { Self.keysOfOtherServers.contains($0.names.first?.text ?? "") }) {
-      return nil
-    }
+    if Self.listsOtherServers(statement, below: keys) { return nil }
     return valueStake(statement, at: line, below: keys) ?? entryStake(statement, below: keys)
       ?? overlayStake(statement) ?? mentionStake(statement)
   }
 
   private func statement(at line: Int) -> Statement { Statement(text.string(ofLine: line)) }
+
+  /// Returns whether a line is the list `dns.servers` or a similar one, or an item of it.
+  private static func listsOtherServers(_ statement: Statement, below keys: [Statement]) -> Bool {
+    let path = ([statement] + keys.prefix(2)).map { $0.names.first?.text ?? "" }
+    return zip(path, path.dropFirst()).contains {
+      $0 == "servers" && keysOfOtherServers.contains($1)
+    }
+  }
+
+  /// Returns whether an item of `hosts` is an inventory's group, as in a play, and not a machine.
+  private static func namesGroup(_ item: String) -> Bool {
+    let name = TopologyName(item)
+    return ["all", "localhost"].contains(item) || name.isOnlyRole && !name.isMachine
+  }
 
   // MARK: Stakes
 
@@ -108,10 +120,7 @@ package struct TopologyLines {
     }
     guard !statement.isOtherSize(key), !key.isAboutOtherSubject else { return nil }
 
-    // A play's `hosts` refer to an inventory's groups.
-    if key.text == "hosts", !statement.value.hasPrefix("["), statement.addresses.isEmpty {
-      return nil
-    }
+    if key.text == "hosts", statement.items.allSatisfy(Self.namesGroup) { return nil }
 
     let path = (keys.map(\.text) + [key.text]).joined(separator: "/").filter { !$0.isWhitespace }
     let form = TopologyStake.Form.value(key: path)
