@@ -268,7 +268,10 @@ struct TerraformWords {
     let hasK3s = has("k3s")
     let hasServers = hasK3s || has("rke2")
     distribution = has("rke2") ? .rke2 : hasK3s ? .k3s : has("talos") ? .talos : nil
-    callsNodesServers = hasServers && has("agent_")
+    // Alone, `server_count` may count all machines, because cloud providers call every VM a server.
+    let countsAgentsSeparately = has("agent_", "worker_count", "worker_node")
+    var installsOnlyServers: Bool { has("cluster-init") && !has("agent", "worker", "K3S_URL") }
+    callsNodesServers = hasServers && (countsAgentsSeparately || installsOnlyServers)
   }
 
   /// Returns whether any of the files mentions Kubernetes or one of its distributions.
