@@ -47,9 +47,8 @@ enum ClusterNames {
 
   /// Returns the name for a cluster of Talos patches, whose path is that of its first node's patch.
   private static func directoryOfPatches(_ path: String) -> String {
-    let directories = path.fields(at: "/").dropLast().map(String.init).filter {
-      $0 != "." && $0 != ".."
-    }
+    let components: [String] = path.fields(at: "/").dropLast().map(String.init)
+    let directories = components.filter { $0 != "." && $0 != ".." }
     let outer = directories.prefix { $0 != "patches" && $0 != "nodes" }
     let root = (outer + [PathName.base(path)]).joined(separator: "/")
     return PathClassifier.environmentDirectory(ofFile: root) ?? outer.last ?? "talos"
