@@ -30,6 +30,22 @@ import Testing
         "failed: 1 change could not be compared",
       ]),
     edit("create.sh", "export CP_HOSTS=\"oak⟦ elm ash|⟧\"", fails: true, says: ["oak elm ash"]),
+    edit(
+      "talconfig.yaml",
+      """
+      clusterName: oak
+      endpoint: https://10.0.0.9:6443
+      nodes:
+      - hostname: cp-1
+        ipAddress: 10.0.0.1
+        controlPlane: true
+      - hostname: cp-2
+        ipAddress: 10.0.0.2
+        controlPlane: true
+      - hostname: cp-3
+        ipAddress: 10.0.0.⟦3|4⟧
+        controlPlane: true
+      """, fails: false, beside: [:]),
     edit("create.sh", "NUM_CONTROLLERS=⟦3|1⟧", fails: true),
     edit("create.sh", "SERVERS=⟦3|1⟧", fails: true),
     edit("create.sh", "ETCD_COUNT=⟦3|1⟧", fails: true),

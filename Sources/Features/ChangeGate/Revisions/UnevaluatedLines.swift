@@ -206,10 +206,11 @@ extension Cluster {
     controlPlaneNodes.filter { !$0.isUnnamed }.map(\.span) + balancers.compactMap(\.vip?.span)
   }
 
-  /// The places that give the endpoint, the backends and the flags.
+  /// The places that give the endpoint, the nodes' addresses, the backends and the flags.
   fileprivate var settingSpans: [Span] {
     let backends = balancers.flatMap(\.listedBackends).map(\.text.span)
-    return [endpoint?.span].compactMap(\.self) + backends
+    let addresses = controlPlaneNodes.flatMap(\.addresses).map(\.span)
+    return [endpoint?.span].compactMap(\.self) + addresses + backends
       + flagSets.flatMap(\.flags).map(\.valueSpan)
   }
 }
