@@ -63,8 +63,8 @@ enum HostListPairing {
     }
   }
 
-  /// Joins a config with the only list of hosts in its directory, or with the only one in the scan if that
-  /// is in the endpoint's network, and records that guess.
+  /// Joins a config with the only list of hosts in its directory, or else in its endpoint's network, and
+  /// records that guess.
   private static func joiningByGuess(_ sets: [[Int]], of documents: inout [Document]) -> [[Int]] {
     let wholes = wholes(of: sets, in: documents)
     var sets = sets
@@ -72,12 +72,7 @@ enum HostListPairing {
       wholes[$0].map { documents[$0].directory }
     }
     var pairs = byDirectory.filter { $0.key != nil && $0.value.count == 2 }.map(\.value)
-    let all = sets.indices.filter { wholes[$0] != nil }
-    if pairs.isEmpty, all.count == 2,
-      shareNetwork(all.compactMap { wholes[$0] }.map { documents[$0].part })
-    {
-      pairs = [all]
-    }
+    if pairs.isEmpty { pairs = pairsSharingNetwork(wholes, in: documents) }
     for pair in pairs {
       for (one, other) in [(pair[0], pair[1]), (pair[1], pair[0])] {
         guard let list = wholes[one], let config = wholes[other],
@@ -95,15 +90,30 @@ enum HostListPairing {
     return sets.filter { !$0.isEmpty }
   }
 
-  /// Returns whether the endpoint of one part is in the same /24 as a node of the other.
-  private static func shareNetwork(_ parts: [ClusterFragment]) -> Bool {
-    func network(_ address: String) -> [UInt8]? {
-      IPAddress.parse(HostName.addressKey(address)).map { Array($0.bytes.dropLast()) }
+  /// Returns the pairs of sets that are alone in a /24, one with its endpoint and the other with a node.
+  private static func pairsSharingNetwork(_ wholes: [Int?], in documents: [Document]) -> [[Int]] {
+    var setsByNetwork: [[UInt8]: [(index: Int, hasEndpoint: Bool)]] = [:]
+    for case (let index, let whole?) in wholes.enumerated() {
+      let part = documents[whole].part
+      let addresses = part.endpoint.map { [$0] } ?? part.nodes.flatMap(\.addresses)
+      let networks = addresses.compactMap { network(of: $0.value) }.uniqued
+      // A cluster without an IP address may be in any network.
+      if networks.isEmpty { return [] }
+
+      for network in networks {
+        setsByNetwork[network, default: []].append((index, part.endpoint != nil))
+      }
     }
-    let endpoints = parts.compactMap(\.endpoint).compactMap { network($0.value) }
-    return parts.filter { $0.endpoint == nil }.flatMap(\.nodes).flatMap(\.addresses).contains {
-      network($0.value).map { endpoints.contains($0) } == true
-    }
+
+    let pairs: [[Int]] = setsByNetwork.values
+      .filter { $0.count == 2 && $0[0].hasEndpoint != $0[1].hasEndpoint }
+      .map { $0.map(\.index) }
+    let claims = Dictionary(pairs.joined().map { ($0, 1) }, uniquingKeysWith: +)
+    return pairs.filter { pair in pair.allSatisfy { claims[$0] == 1 } }
+  }
+
+  private static func network(of address: String) -> [UInt8]? {
+    IPAddress.parse(HostName.addressKey(address)).map { Array($0.bytes.dropLast()) }
   }
 
   /// Returns whether a list of hosts may be the cluster of the kubeadm configs.

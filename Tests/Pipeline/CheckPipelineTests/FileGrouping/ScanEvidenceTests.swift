@@ -28,6 +28,22 @@ import Testing
     ]
   }
 
+  @Test(arguments: [
+    ("ansible_host=172.29.0.1", true), ("ansible_host=10.5.0.7", false), ("", false),
+  ])
+  func `a kubeadm config joins the only inventory that can be in its network`(
+    otherHost: String, joins: Bool
+  ) throws {
+    let result = try scan([
+      "site/ansible/hosts.ini": Self.inventory,
+      "site/kubeadm/config.yaml":
+        "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
+        + "controlPlaneEndpoint: 10.5.0.1:6443\n",
+      "other/hosts.ini": "[kube_control_plane]\noak1 \(otherHost)\n[etcd]\noak1\n",
+    ])
+    #expect(result.rules.contains("control-plane-endpoint-is-a-node") == joins)
+  }
+
   @Test(arguments: ["# {{ generated }}", "# tasks: none", "# Replaces the Redis masters."])
   func `a comment does not hide a description`(comment: String) throws {
     let result = try scan(["east.yaml": "\(comment)\n\(Self.description)"])
