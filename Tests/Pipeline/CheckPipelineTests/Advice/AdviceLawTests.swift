@@ -83,11 +83,11 @@ import Testing
       if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster, let advice = item.reading.evaluate([cluster])[0].fixAdvice
       else { continue }
-      let left = try Self.asSpec(advice.cluster, of: item).check.findings.map(\.rule)
+      let left = try Self.asSpec(advice.cluster, of: item).check.findings
       for finding in item.check.findings where finding.concernsTopology {
-        #expect(
-          finding.helpSteps.isEmpty == left.contains(finding.rule),
-          "\(finding.rule) \(item.comment)")
+        // One rule can report both a machine and a zone, and the fix may leave the zone.
+        let isLeft = left.contains { $0.rule == finding.rule && $0.risk.type == finding.risk.type }
+        #expect(finding.helpSteps.isEmpty == isLeft, "\(finding.rule) \(item.comment)")
         let verbs = advice.steps.map { $0.prefix { $0 != " " } }
         #expect(
           finding.helpSteps.allSatisfy { step in verbs.contains(where: step.hasPrefix) },

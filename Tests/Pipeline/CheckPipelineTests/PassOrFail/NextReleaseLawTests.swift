@@ -25,6 +25,9 @@ import Testing
         return nil
       }
 
+      // The lines of this block name scripts, so no release can add a keyword to it.
+      if index > 0, lines[index - 1].contains("track_script") { return nil }
+
       let setting =
         isYAML ? "quantumDrift: steady" : "quantum-drift steady" + (rest.hasSuffix(";") ? ";" : "")
       return (lines[..<index] + [indent + setting] + lines[index...]).joined(separator: "\n")
