@@ -35,7 +35,8 @@ import Testing
     otherHost: String, joins: Bool
   ) throws {
     let result = try scan([
-      "site/ansible/hosts.ini": Self.inventory,
+      "site/ansible/hosts.ini":
+        "[k8s_masters]\n" + (1...3).map { "elm\($0) ansible_host=10.5.0.\($0)\n" }.joined(),
       "site/kubeadm/config.yaml":
         "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
         + "controlPlaneEndpoint: 10.5.0.1:6443\n",
