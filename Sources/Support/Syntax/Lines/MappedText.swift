@@ -69,6 +69,12 @@ public struct MappedText: Sendable, Hashable {
     places += other.places
   }
 
+  /// Appends a range of another text, preserving its source spans.
+  public mutating func append(_ range: Range<Int>, of other: MappedText) {
+    bytes += other.bytes[range]
+    places += other.places[range]
+  }
+
   /// Appends bytes that share one source span.
   public mutating func append(_ string: some Sequence<UInt8>, from place: Span) {
     for byte in string { append(byte, place) }

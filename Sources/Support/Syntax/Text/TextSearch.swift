@@ -59,12 +59,22 @@ extension String {
     var text = self
     return text.withUTF8 { bytes in
       if bytes.firstOffset(where: { $0 >= 0x80 || $0.isUppercase }) == nil { return self }
-      guard ByteSearch.isASCII(bytes) else { return lowercased() }
+      return ByteSearch.isASCII(bytes) ? String(lowercasingASCII: bytes) : lowercased()
+    }
+  }
 
-      return String(unsafeUninitializedCapacity: bytes.count) { result in
-        for index in bytes.indices { result[index] = bytes[index].inLowercase }
-        return bytes.count
+  /// Decodes UTF-8, with its ASCII letters in lowercase.
+  public init(lowercasingASCII bytes: UnsafeBufferPointer<UInt8>) {
+    self.init(unsafeUninitializedCapacity: bytes.count) { result in
+      // A plain loop, for the reason given in ByteLoops.swift.
+      guard let source = bytes.baseAddress, let target = result.baseAddress else { return 0 }
+      let count = bytes.count
+      var offset = 0
+      while offset < count {
+        target[offset] = source[offset].inLowercase
+        offset += 1
       }
+      return count
     }
   }
 }

@@ -36,6 +36,12 @@ struct PlaybookAccess {
     let template: Span
     let text: [UInt8]
     let isServer: Bool
+
+    /// An array hashes byte by byte, and the manifest of an add-on can have half a megabyte.
+    func hash(into hasher: inout Hasher) {
+      hasher.combine(template)
+      text.withUnsafeBytes { hasher.combine(bytes: $0) }
+    }
   }
 
   /// The kinds of config that the rules check. If hosts get different ones, the last case wins.

@@ -59,12 +59,24 @@ struct TemplateRendering {
 
   private mutating func add(text range: Range<Int>) {
     guard current.isUsed else { return }
-    let (source, start, isUncertain) = (template.source, origin.text.count, current.isUncertain)
+
+    let start = origin.text.count
+    if current.isUncertain {
+      addHidingNumbers(range)
+      markUncertain(from: start)
+    } else {
+      origin.text.append(range, of: template.source)
+    }
+    cost += origin.text.count - start
+  }
+
+  private mutating func addHidingNumbers(_ range: Range<Int>) {
+    let source = template.source
     var position = range.lowerBound
     while position < range.upperBound {
       var end = position
       let before = origin.text.bytes.last ?? 0x20
-      if isUncertain, before.isWhitespace || "\"'=/".utf8.contains(before) {
+      if before.isWhitespace || "\"'=/".utf8.contains(before) {
         let word = source.bytes[position..<range.upperBound]
         let number = word.dropFirst(word.first == UInt8(ascii: "-") ? 1 : 0)
         if number.first?.isDigit == true {
@@ -78,8 +90,6 @@ struct TemplateRendering {
       }
       position = max(end, position + 1)
     }
-    cost += origin.text.count - start
-    if isUncertain { markUncertain(from: start) }
   }
 
   private mutating func add(expression code: Substring, at range: Range<Int>) {
