@@ -22,6 +22,21 @@ import Testing
       says: says + (fails ? ["cannot compare \(path)"] : []), omits: omits)
   }
 
+  /// Returns a change to the address of a node, which is evaluated instead of being a deciding line.
+  private static func talosAddress(changedTo address: String, fails: Bool, says: String) -> GateRow
+  {
+    func files(_ last: String) -> Files {
+      let nodes = ["10.0.0.1", "10.0.0.2", last].enumerated().map {
+        "- hostname: cp-\($0 + 1)\n  ipAddress: \($1)\n  controlPlane: true\n"
+      }
+      let header = "clusterName: oak\nendpoint: https://10.0.0.9:6443\nnodes:\n"
+      return ["talconfig.yaml": header + nodes.joined()]
+    }
+    return GateRow(
+      "a Talos node moves to \(address)", files("10.0.0.3"), files(address), fails: fails,
+      says: [says], omits: ["cannot compare"])
+  }
+
   @Test(arguments: [
     edit(
       "create.sh", "MASTERS=⟦3|1⟧", fails: true,
@@ -30,22 +45,9 @@ import Testing
         "failed: 1 change could not be compared",
       ]),
     edit("create.sh", "export CP_HOSTS=\"oak⟦ elm ash|⟧\"", fails: true, says: ["oak elm ash"]),
-    edit(
-      "talconfig.yaml",
-      """
-      clusterName: oak
-      endpoint: https://10.0.0.9:6443
-      nodes:
-      - hostname: cp-1
-        ipAddress: 10.0.0.1
-        controlPlane: true
-      - hostname: cp-2
-        ipAddress: 10.0.0.2
-        controlPlane: true
-      - hostname: cp-3
-        ipAddress: 10.0.0.⟦3|4⟧
-        controlPlane: true
-      """, fails: false, beside: [:]),
+    talosAddress(changedTo: "10.0.0.4", fails: false, says: "cp-3 (10.0.0.4)"),
+    talosAddress(changedTo: "10.0.0.2", fails: true, says: "duplicate-host-identity"),
+    talosAddress(changedTo: "10.0.0.9", fails: true, says: "control-plane-endpoint-is-a-node"),
     edit("create.sh", "NUM_CONTROLLERS=⟦3|1⟧", fails: true),
     edit("create.sh", "SERVERS=⟦3|1⟧", fails: true),
     edit("create.sh", "ETCD_COUNT=⟦3|1⟧", fails: true),

@@ -32,6 +32,13 @@ import Testing
     }
   }
 
+  @Test func `lowercasing bytes changes only ASCII letters`() {
+    for text in Self.texts {
+      let result = Array(text.utf8).withUnsafeBufferPointer(String.init(lowercasingASCII:))
+      #expect(result == text.replacing("Z", with: "z"))
+    }
+  }
+
   @Test func `lowercasing matches that of each character`() {
     for text in Self.texts { #expect(text.inLowercase == text.map { $0.lowercased() }.joined()) }
   }

@@ -45,6 +45,17 @@ import Testing
     #expect(result.rules.contains("control-plane-endpoint-is-a-node") == joins)
   }
 
+  @Test func `an inventory in the networks of two kubeadm configs joins neither`() throws {
+    let config = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
+    let result = try scan([
+      "ansible/hosts.ini":
+        "[k8s_masters]\n" + (1...3).map { "elm\($0) ansible_host=10.5.\($0).1\n" }.joined(),
+      "oak/config.yaml": config + "controlPlaneEndpoint: 10.5.1.9:6443\n",
+      "ash/config.yaml": config + "controlPlaneEndpoint: 10.5.2.9:6443\n",
+    ])
+    #expect(result.reading.models.map(\.files.count) == [1, 1, 1])
+  }
+
   @Test(arguments: ["# {{ generated }}", "# tasks: none", "# Replaces the Redis masters."])
   func `a comment does not hide a description`(comment: String) throws {
     let result = try scan(["east.yaml": "\(comment)\n\(Self.description)"])

@@ -172,7 +172,7 @@ package struct EndpointHolders {
 
   /// Returns whether a file has a word that a definition needs. A CRD about virtual hosts or Services has none.
   private static func hasDefiningWord(_ file: SourceFile) -> Bool {
-    // The words are ASCII, and `String.lowercased()` is slow on a large file with one other character.
+    // The words are ASCII, and `String.lowercased()` is slow on a large file that is not all ASCII.
     let content = file.bytes.withUnsafeBufferPointer(String.init(lowercasingASCII:))
     let text = file.name.inLowercase + " " + content
     return vipWords.contains(where: text.hasSubstring) || text.hasSubstring(": kube-apiserver")
