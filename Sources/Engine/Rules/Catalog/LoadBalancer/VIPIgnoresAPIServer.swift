@@ -73,7 +73,7 @@ struct VIPIgnoresAPIServer: Rule {
   private func violation(_ cause: Located<VIPRelease.Cause>, of holder: LoadBalancer) -> Violation {
     let program = cause.value == .talosLease ? "Talos" : "kube-vip"
     var violation = Violation(
-      "\(program) keeps the VIP on a node whose API server has stopped, so clients cannot reach the others",
+      "\(program) does not move the VIP if the API server on its node stops, so clients cannot reach the others",
       at: cause.span)
     switch cause.value {
     case .leaseThroughService:
