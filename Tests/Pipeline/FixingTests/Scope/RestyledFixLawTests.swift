@@ -141,8 +141,8 @@ private var hasPyYAML: Bool {
     return try AdvisedFiles(texts)
   }
 
-  @Test(arguments: examples) func `only the timings differ after every fix`(example: Example) throws
-  {
+  @Test(arguments: examples.sliced)
+  func `only the timings differ after every fix`(example: Example) throws {
     var (sharedFixCount, plainFixCount) = (0, 0)
     for seed in UInt64(0)..<11 {
       let mayShare = seed < 8

@@ -140,7 +140,7 @@ import Testing
     marks.filter { text.contains($0.value) }.map(\.key)
   }
 
-  @Test(.slow, arguments: inputs)
+  @Test(.slow, arguments: inputs.sliced)
   func `a recovery uses one installer, before and after convert`(input: Input) throws {
     let converted = ["spec.yaml": try Self.run(["convert", "."], input.files).output]
     for files in [input.files, converted] {

@@ -10,7 +10,7 @@ import Testing
     "{a: 1, b: 1, c: 1, d: 1, e: 1}", "{a: 3, b: 2, c: 2}",
   ]
 
-  @Test(.slow, arguments: spreads, spreads)
+  @Test(.slow, arguments: spreads.sliced, spreads)
   func `tolerance agrees with the engine`(_ from: String, _ to: String) throws {
     guard from != to else { return }
     let directory = try TemporaryDirectory()

@@ -99,7 +99,7 @@ import Testing
     #expect(Set(files) == Set(Self.commands(for: example).map(\.file)))
   }
 
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `exits with the status for its kind`(_ example: Example) throws {
     // A bad example must produce at least a warning.
     let level = example.kind == .bad ? ["--fail-on", "warning"] : []
@@ -111,7 +111,7 @@ import Testing
     #expect(try Haplan.run(["table", example.path]).status == 0)
   }
 
-  @Test(.slow, arguments: Example.all)
+  @Test(.slow, arguments: Example.all.sliced)
   func `recorded output is not read as input`(_ example: Example) throws {
     let directory = try TemporaryDirectory()
     try FileManager.default.copyItem(at: example.url, to: directory.file("site"))
