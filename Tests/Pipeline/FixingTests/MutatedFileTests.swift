@@ -12,7 +12,7 @@ struct MutatedFileTests {
   func `every flag fault is fixed in every format`(number: Int) throws {
     let files = Shape.allCases.compactMap { MutatedFile(FlagFault.all[number], $0) }
     #expect(!files.isEmpty)
-    for file in files.sliced { try expectFixed(file) }
+    for file in files { try expectFixed(file) }
   }
 
   @Test func `every load balancer and document fault is fixed`() throws {

@@ -99,7 +99,7 @@ import Testing
     #expect(Set(files) == Set(Self.commands(for: example).map(\.file)))
   }
 
-  @Test(.slow, arguments: Example.all.sliced)
+  @Test(.slow, arguments: Example.all)
   func `exits with the status for its kind`(_ example: Example) throws {
     // A bad example must produce at least a warning.
     let level = example.kind == .bad ? ["--fail-on", "warning"] : []

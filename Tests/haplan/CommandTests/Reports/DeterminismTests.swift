@@ -23,7 +23,7 @@ import Testing
     }
   }
 
-  @Test(arguments: ["1", "2", "7"].sliced)
+  @Test(arguments: ["1", "2", "7"])
   func `the number of jobs does not matter`(_ jobs: String) throws {
     let first = try Haplan.run(["check", "-o", "json"] + Example.all.map(\.path))
     let again = try Haplan.run(["check", "-o", "json", "-j", jobs] + Example.all.map(\.path))

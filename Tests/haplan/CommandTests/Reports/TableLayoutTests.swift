@@ -92,7 +92,7 @@ import Testing
     #expect(result.status == 0, "\(result.stderr)")
   }
 
-  @Test(.slow, arguments: releases.sliced + ["current"], formats)
+  @Test(.slow, arguments: releases + ["current"], formats)
   func `an edited figure or a changed cluster fails`(_ release: String, _ format: String) throws {
     let sample = try Sample(release, format)
     switch format {
